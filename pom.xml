@@ -135,7 +135,7 @@
     <errorprone.checks.test>-Xep:ArrayRecordComponent:OFF -Xep:ExposedPrivateType:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:NullAway:OFF</errorprone.checks.test>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <google-java-format.version>1.36.1</google-java-format.version> <!-- 1.37 fails in Spotless, and 2.0 has another style -->
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>

@@ -48,12 +48,11 @@ static final class Orders {
             payments,
             prefix + "/payment",
             customer,
-            StepOptions.<String>undo(
-                (key, chargeKey) -> {
-                  if (chargeKey.isPresent()) {
-                    refund(key, chargeKey.get());
-                  }
-                }))
+            StepOptions.<String>undo((key, chargeKey) -> {
+              if (chargeKey.isPresent()) {
+                refund(key, chargeKey.get());
+              }
+            }))
         .get();
     flow.run(
         "reserve",

@@ -14,12 +14,11 @@ void main() throws Exception {
   var web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
 
   Cluster node =
-      Cluster.join(
-          c ->
-              c.withClusterName("shop-production")
-                  .withNode("shop-1") // register your types with withTypes(...)
-                  .withPostgres(database)
-                  .withSystem(s -> s.withStore(Stores.postgres(database))));
+      Cluster.join(c ->
+          c.withClusterName("shop-production")
+              .withNode("shop-1") // register your types with withTypes(...)
+              .withPostgres(database)
+              .withSystem(s -> s.withStore(Stores.postgres(database))));
   addProbesAndShutdown(web, node);
   web.start(); // add your own routes before this call
 

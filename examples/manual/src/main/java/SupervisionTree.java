@@ -81,13 +81,12 @@ void main() {
   Backoff backoff = Backoff.between(Duration.ofMillis(10), Duration.ofSeconds(30));
   Actor<Add> tolerant =
       adder()
-          .supervised(
-              cause ->
-                  switch (cause) {
-                    case NumberFormatException _ -> Supervision.resume();
-                    case IOException _ -> Restart.always().backoff(backoff);
-                    default -> Supervision.stop();
-                  });
+          .supervised(cause ->
+              switch (cause) {
+                case NumberFormatException _ -> Supervision.resume();
+                case IOException _ -> Restart.always().backoff(backoff);
+                default -> Supervision.stop();
+              });
 
   Actor<Void> office =
       Actor.parent(

@@ -60,12 +60,11 @@ static String pay(Provider provider, long cents, Workflow flow) {
           String.class,
           key -> provider.create(key, flow.name(), cents),
           CALL.withKeyLife(Duration.ofHours(24))
-              .<String>withUndo(
-                  (key, created) -> {
-                    if (created.isPresent()) {
-                      takeBack(provider, key + "-" + flow.attempt().number(), created.get());
-                    }
-                  }));
+              .<String>withUndo((key, created) -> {
+                if (created.isPresent()) {
+                  takeBack(provider, key + "-" + flow.attempt().number(), created.get());
+                }
+              }));
   flow.run(
       "confirm",
       key -> {

@@ -52,11 +52,10 @@ static ActorType<Trial> trials(Mailer mailer) {
 final CountDownLatch ended = new CountDownLatch(1); // only lets main wait
 
 final ActorType<Trial> trials =
-    trials(
-        (_, text) -> {
-          IO.println(text);
-          ended.countDown();
-        });
+    trials((_, text) -> {
+      IO.println(text);
+      ended.countDown();
+    });
 
 ActorSystem open() {
   var store = Stores.sqlite(Path.of("trials.db"));

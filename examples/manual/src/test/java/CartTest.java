@@ -40,10 +40,8 @@ class CartTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
 
   @Test
   void cartSurvivesARestart() {

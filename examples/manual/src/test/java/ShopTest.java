@@ -22,15 +22,14 @@ class ShopTest {
 
   // The code under test: the shop asks another actor for the price, and sends a receipt.
   static Actor<Buy> shop(ActorRef<PriceOf> prices) {
-    return Actor.handler(
-        () ->
-            (buy, ctx) -> {
-              if (buy.item().isEmpty()) {
-                throw new IllegalArgumentException("no item");
-              }
-              int cents = prices.ask(new PriceOf(buy.item()));
-              buy.customer().send(new Receipt(buy.item(), cents));
-            });
+    return Actor.handler(() ->
+        (buy, ctx) -> {
+          if (buy.item().isEmpty()) {
+            throw new IllegalArgumentException("no item");
+          }
+          int cents = prices.ask(new PriceOf(buy.item()));
+          buy.customer().send(new Receipt(buy.item(), cents));
+        });
   }
 
   @Test
@@ -54,12 +53,11 @@ class ShopTest {
   @Test
   void workerFinishesItsJobBeforeItStops(TestSystem system, Gate gate, Probe<String> done) {
     Actor<String> code =
-        Actor.handler(
-            () ->
-                (job, ctx) -> {
-                  gate.pass(); // blocks until the gate is open
-                  done.ref().send(job);
-                });
+        Actor.handler(() ->
+            (job, ctx) -> {
+              gate.pass(); // blocks until the gate is open
+              done.ref().send(job);
+            });
     var worker = system.spawn("worker", code);
     worker.send("job 1");
     gate.awaitArrival(); // the worker is now in the middle of the job
@@ -72,14 +70,13 @@ class ShopTest {
   @OnVirtualTime
   void lampTurnsOffAfterThreeMinutes(TestSystem system, Probe<String> panel) {
     Actor<String> lamp =
-        Actor.handler(
-            () ->
-                (command, ctx) -> {
-                  panel.ref().send(command);
-                  if (command.equals("on")) {
-                    ctx.schedule("off", Duration.ofMinutes(3));
-                  }
-                });
+        Actor.handler(() ->
+            (command, ctx) -> {
+              panel.ref().send(command);
+              if (command.equals("on")) {
+                ctx.schedule("off", Duration.ofMinutes(3));
+              }
+            });
     system.spawn("lamp", lamp).send("on");
     panel.expect("on");
     system.advance(Duration.ofMinutes(2));

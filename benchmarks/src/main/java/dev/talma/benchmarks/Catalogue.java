@@ -137,7 +137,8 @@ final class Catalogue {
         classic(
             "ask-async",
             "a thread makes 1,000 asks that return futures, and waits for all; ns per ask",
-            jmh("asks with futures", AskAsync.class, Map.of()).target(EVENTS, ofPekko(1), ofTunedPekko(1.4))),
+            jmh("asks with futures", AskAsync.class, Map.of())
+                .target(EVENTS, ofPekko(1), ofTunedPekko(1.4))),
         genServer(),
         heap(),
         blocked(
@@ -157,11 +158,12 @@ final class Catalogue {
             jmh("fork-join, throughput", ForkJoinThroughput.class, Map.of())
                 .with(BEAM, new Job.Beam("fork-join-throughput"))),
         classic(
-            "big",
-            "120 actors ping each other at random; ns per ping with its pong",
-            jmh("big", Big.class, Map.of())
-                .with(BEAM, new Job.Beam("big"))
-                .target(EVENTS, ofTunedPekko(0.6))).with(Row.Processes.MANY),
+                "big",
+                "120 actors ping each other at random; ns per ping with its pong",
+                jmh("big", Big.class, Map.of())
+                    .with(BEAM, new Job.Beam("big"))
+                    .target(EVENTS, ofTunedPekko(0.6)))
+            .with(Row.Processes.MANY),
         skynet(),
         selective(),
         observer(),

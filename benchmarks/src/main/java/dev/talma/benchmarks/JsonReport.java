@@ -11,22 +11,22 @@ final class JsonReport {
 
   static String of(Machine machine, Effort effort, ForkOptions forks, List<Result> results) {
     return """
-        {
-          "commit": %s,
-          "date": %s,
-          "jdk": %s,
-          "otp": %s,
-          "processor": %s,
-          "cores": %d,
-          "system": %s,
-          "wakeUpMicros": {"platform": %s, "virtual": %s},
-          "flags": %s,
-          "effort": %s,
-          "lines": [
-        %s
-          ]
-        }
-        """
+    {
+      "commit": %s,
+      "date": %s,
+      "jdk": %s,
+      "otp": %s,
+      "processor": %s,
+      "cores": %d,
+      "system": %s,
+      "wakeUpMicros": {"platform": %s, "virtual": %s},
+      "flags": %s,
+      "effort": %s,
+      "lines": [
+    %s
+      ]
+    }
+    """
         .formatted(
             string(System.getProperty("talma.commit", "unknown")),
             string(machine.date()),
@@ -46,9 +46,8 @@ final class JsonReport {
     var sides =
         result.cells().entrySet().stream()
             .filter(entry -> !(entry.getValue() instanceof Cell.Absent))
-            .map(
-                entry ->
-                    "      %s: %s".formatted(string(entry.getKey().key()), cell(entry.getValue())))
+            .map(entry ->
+                "      %s: %s".formatted(string(entry.getKey().key()), cell(entry.getValue())))
             .collect(Collectors.joining(",\n"));
     return "    {\"line\": %s, \"title\": %s, \"unit\": %s, \"sides\": {\n%s\n    }}"
         .formatted(
@@ -80,19 +79,18 @@ final class JsonReport {
   private static String string(String text) {
     var json = new StringBuilder("\"");
     text.chars()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '"', '\\' -> json.append('\\').append((char) c);
-                default -> {
-                  if (c < ' ') {
-                    json.append(String.format("\\u%04x", c));
-                  } else {
-                    json.append((char) c);
-                  }
-                }
+        .forEach(c -> {
+          switch (c) {
+            case '"', '\\' -> json.append('\\').append((char) c);
+            default -> {
+              if (c < ' ') {
+                json.append(String.format("\\u%04x", c));
+              } else {
+                json.append((char) c);
               }
-            });
+            }
+          }
+        });
     return json.append('"').toString();
   }
 }

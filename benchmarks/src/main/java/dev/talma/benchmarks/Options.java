@@ -159,12 +159,11 @@ record Options(
       return Catalogue.rows().stream()
           .filter(row -> row.name().equals(name))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new UsageException(
-                      name.startsWith("-")
-                          ? "there is no option " + name
-                          : "no row is called '%s'; see ./talma bench list".formatted(name)));
+          .orElseThrow(() ->
+              new UsageException(
+                  name.startsWith("-")
+                      ? "there is no option " + name
+                      : "no row is called '%s'; see ./talma bench list".formatted(name)));
     }
   }
 }

@@ -90,9 +90,8 @@ final class Table {
   /// {@return whether at least one line has a figure for each of the given systems}
   private boolean hasAny(List<Side> all) {
     return results.stream()
-        .anyMatch(
-            result ->
-                all.stream().noneMatch(side -> cell(result.cells(), side) instanceof Cell.Absent));
+        .anyMatch(result ->
+            all.stream().noneMatch(side -> cell(result.cells(), side) instanceof Cell.Absent));
   }
 
   private static String figure(Result result, Side side) {
@@ -138,15 +137,14 @@ final class Table {
 
   private static String targets(List<Target> targets) {
     return targets.stream()
-        .map(
-            target ->
-                switch (target) {
-                  case Target.AtMost(double limit) -> "≤ " + number(limit);
-                  case Target.Ratio(var side, double limit) ->
-                      "≤ %s %s".formatted(plain(limit), side.title());
-                  case Target.AtLeastRatio(var side, double limit) ->
-                      "≥ %s %s".formatted(plain(limit), side.title());
-                })
+        .map(target ->
+            switch (target) {
+              case Target.AtMost(double limit) -> "≤ " + number(limit);
+              case Target.Ratio(var side, double limit) ->
+                  "≤ %s %s".formatted(plain(limit), side.title());
+              case Target.AtLeastRatio(var side, double limit) ->
+                  "≥ %s %s".formatted(plain(limit), side.title());
+            })
         .collect(Collectors.joining(", "));
   }
 
@@ -213,9 +211,8 @@ final class Table {
     }
     if (hasFailures()) {
       text.append("\nfailed:\n");
-      failures.forEach(
-          (reason, lines) ->
-              text.append("  %s (%s)%n".formatted(reason, String.join(", ", lines))));
+      failures.forEach((reason, lines) ->
+          text.append("  %s (%s)%n".formatted(reason, String.join(", ", lines))));
     }
     return text.toString();
   }

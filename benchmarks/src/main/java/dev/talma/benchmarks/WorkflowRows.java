@@ -191,14 +191,13 @@ final class WorkflowRows {
         Row.Processes.ONE,
         IntStream.rangeClosed(1, FirstMinutesProbe.PERIODS)
             .map(i -> i * FirstMinutesProbe.PERIOD)
-            .mapToObj(
-                end ->
-                    DurableRows.line(
-                        name,
-                        job,
-                        "until-" + end,
-                        "workflows in a new JVM, until second " + end,
-                        "1/s"))
+            .mapToObj(end ->
+                DurableRows.line(
+                    name,
+                    job,
+                    "until-" + end,
+                    "workflows in a new JVM, until second " + end,
+                    "1/s"))
             .toList());
   }
 

@@ -32,12 +32,11 @@ final class Blog {
     int port = Integer.parseInt(args[0]);
     String seeds = "127.0.0.1:8001,127.0.0.1:8002,127.0.0.1:8003";
     try (var node =
-        Cluster.join(
-            c ->
-                c.withNode("blog-" + port)
-                    .withBind("127.0.0.1", port)
-                    .withSeeds(seeds)
-                    .withTypes(POST))) {
+        Cluster.join(c ->
+            c.withNode("blog-" + port)
+                .withBind("127.0.0.1", port)
+                .withSeeds(seeds)
+                .withTypes(POST))) {
       Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // for SIGTERM and Ctrl-C
       IO.println("Process " + ProcessHandle.current().pid() + ": type a post's name, or quit");
       for (String name = IO.readln(); name != null && !name.equals("quit"); name = IO.readln()) {

@@ -20,13 +20,12 @@ final class SeedNode {
               return count + 1;
             });
     Cluster node =
-        Cluster.join(
-            c ->
-                c.withClusterName("visits-dev")
-                    .withNode("node-" + args[0])
-                    .withBind("127.0.0.1", Integer.parseInt(args[0]))
-                    .withSeeds("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
-                    .withTypes(type));
+        Cluster.join(c ->
+            c.withClusterName("visits-dev")
+                .withNode("node-" + args[0])
+                .withBind("127.0.0.1", Integer.parseInt(args[0]))
+                .withSeeds("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
+                .withTypes(type));
     Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     while (!node.awaitReady(Duration.ofSeconds(10))) {
       IO.println("Waiting for a second node");

@@ -13,10 +13,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CounterTest {
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(Counter.TYPE)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(s -> s.withStore(new MemoryStore()).withTypes(Counter.TYPE)));
 
   @Test
   void countBeginsAgainAfterADay(TestSystem system) {

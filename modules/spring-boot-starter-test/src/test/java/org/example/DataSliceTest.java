@@ -76,11 +76,10 @@ class DataSliceTest {
   @Test
   void allPartsWorkWithTheStoreInMemory() {
     Probe<Written> reader = system.probe();
-    system.<Written>spawn(
-        (mailbox, ctx) -> {
-          Cancellable _ = news.get("all").subscribe(ctx, written -> written);
-          mailbox.forEach(reader.ref()::send);
-        });
+    system.<Written>spawn((mailbox, ctx) -> {
+      Cancellable _ = news.get("all").subscribe(ctx, written -> written);
+      mailbox.forEach(reader.ref()::send);
+    });
     system.settle();
     var source = new SQLiteDataSource();
     source.setUrl("jdbc:sqlite::memory:");

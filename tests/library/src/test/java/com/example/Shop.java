@@ -24,12 +24,11 @@ class Shop {
     var orders = new Orders(Path.of("warehouse")).type();
 
     Cluster system =
-        Cluster.join(
-            c ->
-                c.withNode("shop-" + port)
-                    .withPostgres(database) // keeps the members
-                    .withSystem(s -> s.withStore(Stores.postgres(database))) // keeps the states
-                    .withTypes(Stock.TYPE, orders.actors()));
+        Cluster.join(c ->
+            c.withNode("shop-" + port)
+                .withPostgres(database) // keeps the members
+                .withSystem(s -> s.withStore(Stores.postgres(database))) // keeps the states
+                .withTypes(Stock.TYPE, orders.actors()));
     Runtime.getRuntime().addShutdownHook(new Thread(system::close));
 
     var web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);

@@ -71,12 +71,11 @@ class TutorialTest {
     Path warehouse = Files.createDirectory(folder.resolve("warehouse"));
     var orders = new Orders(warehouse).type();
     try (var operator =
-        Cluster.join(
-            c ->
-                c.withClient()
-                    .withPostgres(database)
-                    .withSystem(s -> s.withStore(Stores.postgres(database)))
-                    .withTypes(orders.actors()))) {
+        Cluster.join(c ->
+            c.withClient()
+                .withPostgres(database)
+                .withSystem(s -> s.withStore(Stores.postgres(database)))
+                .withTypes(orders.actors()))) {
       Await.until("the client is ready", PATIENCE, operator::isReady);
       awaitAnswer("STUCK", second, "status/4711", "");
       orders.on(operator, "4711").retry();

@@ -97,12 +97,11 @@ public final class ActorDeployProbe {
     var source = new PGSimpleDataSource();
     source.setUrl(database);
     Cluster node =
-        Cluster.join(
-            c ->
-                c.withNode(name)
-                    .withPostgres(source)
-                    .withSystem(s -> s.withStore(Stores.postgres(source)))
-                    .withTypes(BenchNode.COUNTER));
+        Cluster.join(c ->
+            c.withNode(name)
+                .withPostgres(source)
+                .withSystem(s -> s.withStore(Stores.postgres(source)))
+                .withTypes(BenchNode.COUNTER));
     if (!node.awaitReady(BenchNode.PATIENCE)) {
       node.close();
       throw new IllegalStateException(name + " has not joined");

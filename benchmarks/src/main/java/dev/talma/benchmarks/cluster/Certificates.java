@@ -92,20 +92,20 @@ record Certificates(Path directory) {
   /// {@return the Pekko configuration for TLS, with the same checks that Talma does by default}
   String forPekko() {
     return """
-        pekko.remote.artery {
-          transport = tls-tcp
-          ssl.config-ssl-engine {
-            key-store = "%1$s"
-            key-store-password = "%2$s"
-            key-password = "%2$s"
-            trust-store = "%1$s"
-            trust-store-password = "%2$s"
-            protocol = "TLSv1.3"
-            require-mutual-authentication = on
-            hostname-verification = on
-          }
-        }
-        """
+    pekko.remote.artery {
+      transport = tls-tcp
+      ssl.config-ssl-engine {
+        key-store = "%1$s"
+        key-store-password = "%2$s"
+        key-password = "%2$s"
+        trust-store = "%1$s"
+        trust-store-password = "%2$s"
+        protocol = "TLSv1.3"
+        require-mutual-authentication = on
+        hostname-verification = on
+      }
+    }
+    """
         .formatted(store(), PASSWORD);
   }
 }

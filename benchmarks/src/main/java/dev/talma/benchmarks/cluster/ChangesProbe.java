@@ -77,14 +77,13 @@ public final class ChangesProbe {
     long begin = System.nanoTime();
     var change =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  if (orderly) {
-                    cluster.leave(node);
-                  } else {
-                    cluster.crash(node);
-                  }
-                });
+            .start(() -> {
+              if (orderly) {
+                cluster.leave(node);
+              } else {
+                cluster.crash(node);
+              }
+            });
     awaitOther(ref, node.name(), begin);
     double millis = (System.nanoTime() - begin) / 1e6;
     change.join();

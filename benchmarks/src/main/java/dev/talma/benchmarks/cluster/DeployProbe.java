@@ -111,11 +111,10 @@ public final class DeployProbe {
     var isReady = new CompletableFuture<Boolean>();
     Thread _ =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  process.inputReader().lines().forEach(line -> read(line, isReady));
-                  isReady.complete(false);
-                });
+            .start(() -> {
+              process.inputReader().lines().forEach(line -> read(line, isReady));
+              isReady.complete(false);
+            });
     if (!isReady.join()) {
       throw new IOException("A replica has not started");
     }

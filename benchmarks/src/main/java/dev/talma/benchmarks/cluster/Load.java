@@ -92,15 +92,14 @@ final class Load {
       long number = asked++;
       client
           .askAsync(number)
-          .whenComplete(
-              (answer, problem) -> {
-                if (problem != null) {
-                  failure.set(problem);
-                } else if (answer != number) {
-                  failure.set(new IllegalStateException("a reply does not match its request"));
-                }
-                room.release();
-              });
+          .whenComplete((answer, problem) -> {
+            if (problem != null) {
+              failure.set(problem);
+            } else if (answer != number) {
+              failure.set(new IllegalStateException("a reply does not match its request"));
+            }
+            room.release();
+          });
     }
     take(room, OUTSTANDING);
     double each = (double) (System.nanoTime() - begin) / (asked - first);

@@ -104,15 +104,13 @@ final class PekkoSide {
   }
 
   private static Behavior<ToSink> sink() {
-    return Behaviors.setup(
-        _ -> {
-          var sink = new Sink();
-          return Behaviors.receiveMessage(
-              message -> {
-                sink.handle(message);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(_ -> {
+      var sink = new Sink();
+      return Behaviors.receiveMessage(message -> {
+        sink.handle(message);
+        return Behaviors.same();
+      });
+    });
   }
 
   private static final class Sink {

@@ -39,17 +39,16 @@ final class TalmaSide {
   }
 
   private static Cluster join(String node, Optional<Certificates> certificates, String... seeds) {
-    return Cluster.join(
-        settings -> {
-          var made =
-              settings
-                  .withNode(node)
-                  .withBind("127.0.0.1", 0)
-                  .withSeeds(seeds)
-                  .withTypes(SINK)
-                  .withMessages(Handled.class);
-          return certificates.map(each -> made.withTls(each.forTalma())).orElse(made);
-        });
+    return Cluster.join(settings -> {
+      var made =
+          settings
+              .withNode(node)
+              .withBind("127.0.0.1", 0)
+              .withSeeds(seeds)
+              .withTypes(SINK)
+              .withMessages(Handled.class);
+      return certificates.map(each -> made.withTls(each.forTalma())).orElse(made);
+    });
   }
 
   private static final class TalmaClient implements Client {

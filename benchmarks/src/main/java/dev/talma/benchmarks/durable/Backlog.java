@@ -163,13 +163,12 @@ enum Backlog {
               .actor(type, "actor-" + i)
               .askAsync(request)
               .thenAccept(changes -> expect(expected, changes))
-              .whenComplete(
-                  (_, why) -> {
-                    if (why != null) {
-                      failure.complete(why);
-                    }
-                    room.release();
-                  });
+              .whenComplete((_, why) -> {
+                if (why != null) {
+                  failure.complete(why);
+                }
+                room.release();
+              });
     }
     room.acquire(AT_ONCE);
     if (failure.isDone()) {

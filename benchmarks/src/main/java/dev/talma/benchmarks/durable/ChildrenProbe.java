@@ -34,10 +34,9 @@ public final class ChildrenProbe {
           (size, flow) ->
               flow.all(
                       IntStream.range(0, size)
-                          .mapToObj(
-                              i ->
-                                  flow.child(
-                                      INVOICE, flow.name() + "-" + i, i, StepOptions.independent()))
+                          .mapToObj(i ->
+                              flow.child(
+                                  INVOICE, flow.name() + "-" + i, i, StepOptions.independent()))
                           .toList())
                   .size());
 

@@ -137,7 +137,8 @@ public final class DrainProbe {
           create temp table copies as select t.*, i from %1$s as t, generate_series(2, %2$d) as i where name = '%3$s';
           update copies set name = name || i%4$s;
           alter table copies drop i;
-          insert into %1$s select * from copies"""
+          insert into %1$s select * from copies\
+          """
               .formatted(
                   table,
                   count,

@@ -24,7 +24,8 @@ public final class EventsProbe {
   private static final String ADD =
       """
       insert into totals select name, sum(amount) from unnest(?::text[], ?::bigint[]) as e(name, amount) group by name
-      on conflict (name) do update set amount = totals.amount + excluded.amount""";
+      on conflict (name) do update set amount = totals.amount + excluded.amount\
+      """;
 
   record Deposit() implements Request<Deposit, Long> {}
 

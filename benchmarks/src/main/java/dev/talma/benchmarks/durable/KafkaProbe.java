@@ -117,12 +117,11 @@ public final class KafkaProbe {
               return system
                   .actor(FED, key)
                   .askAsync(new Deposits(batch))
-                  .thenAccept(
-                      count -> {
-                        for (int i = 0; i < count; i++) {
-                          open.countDown();
-                        }
-                      });
+                  .thenAccept(count -> {
+                    for (int i = 0; i < count; i++) {
+                      open.countDown();
+                    }
+                  });
             })) {
       if (!open.await(1, TimeUnit.MINUTES)) {
         throw new IllegalStateException(open.getCount() + " records were not applied");

@@ -42,28 +42,26 @@ final class MixedPekko implements MixedProbe.Service {
         IntStream.range(0, MixedProbe.ACTORS)
             .mapToObj(_ -> ctx.spawnAnonymous(worker(), BUSY))
             .toList();
-    return Behaviors.receiveMessage(
-        message -> {
-          switch (message) {
-            case Begin _ -> busy.forEach(it -> it.tell("next"));
-            case Ping(var replyTo) -> replyTo.tell("pong");
-            case SetTimer(var lateness) ->
-                ctx.scheduleOnce(
-                    TIMER, ctx.getSelf(), new Due(System.nanoTime() + TIMER.toNanos(), lateness));
-            case Due(long time, var lateness) -> lateness.complete(System.nanoTime() - time);
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      switch (message) {
+        case Begin _ -> busy.forEach(it -> it.tell("next"));
+        case Ping(var replyTo) -> replyTo.tell("pong");
+        case SetTimer(var lateness) ->
+            ctx.scheduleOnce(
+                TIMER, ctx.getSelf(), new Due(System.nanoTime() + TIMER.toNanos(), lateness));
+        case Due(long time, var lateness) -> lateness.complete(System.nanoTime() - time);
+      }
+      return Behaviors.same();
+    });
   }
 
   private static Behavior<String> worker() {
-    return Behaviors.receive(
-        (ctx, next) -> {
-          if (MixedProbe.piece()) {
-            ctx.getSelf().tell(next);
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receive((ctx, next) -> {
+      if (MixedProbe.piece()) {
+        ctx.getSelf().tell(next);
+      }
+      return Behaviors.same();
+    });
   }
 
   @Override

@@ -144,12 +144,11 @@ public final class OverloadProbe {
     var actor =
         org.apache.pekko.actor.typed.ActorSystem
             .<org.apache.pekko.actor.typed.ActorRef<Integer>>create(
-                Behaviors.receiveMessage(
-                    replyTo -> {
-                      Thread.sleep(OF_ONE);
-                      replyTo.tell(1);
-                      return Behaviors.same();
-                    }),
+                Behaviors.receiveMessage(replyTo -> {
+                  Thread.sleep(OF_ONE);
+                  replyTo.tell(1);
+                  return Behaviors.same();
+                }),
                 "show" + load);
     return _ -> {
       int _ =

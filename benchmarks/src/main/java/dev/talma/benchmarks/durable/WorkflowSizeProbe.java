@@ -93,12 +93,11 @@ public final class WorkflowSizeProbe {
     var next = new AtomicInteger();
     try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CALLERS; i++) {
-        callers.execute(
-            () -> {
-              for (int number; (number = next.getAndIncrement()) < count; ) {
-                var _ = SLEEPER.on(system, "sleeper " + number).start(number);
-              }
-            });
+        callers.execute(() -> {
+          for (int number; (number = next.getAndIncrement()) < count; ) {
+            var _ = SLEEPER.on(system, "sleeper " + number).start(number);
+          }
+        });
       }
     }
     print(0, "started", count / ((System.nanoTime() - begin) / 1e9));

@@ -50,14 +50,12 @@ interface ActorGroup {
 
     PekkoGroup(int size) {
       actors =
-          Stream.generate(
-                  () ->
-                      spawn(
-                          Behaviors.<Runnable>receiveMessage(
-                              function -> {
-                                function.run();
-                                return Behaviors.same();
-                              })))
+          Stream.generate(() ->
+                  spawn(
+                      Behaviors.<Runnable>receiveMessage(function -> {
+                        function.run();
+                        return Behaviors.same();
+                      })))
               .limit(size)
               .toList();
     }

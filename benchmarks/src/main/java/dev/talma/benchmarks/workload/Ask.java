@@ -85,11 +85,10 @@ public class Ask {
 
   /// {@return a handler that replies}
   static Actor<Get> eventsTarget() {
-    return Actor.handler(
-        () -> {
-          var answers = new Answers();
-          return (get, ctx) -> ctx.reply(get, answers.next());
-        });
+    return Actor.handler(() -> {
+      var answers = new Answers();
+      return (get, ctx) -> ctx.reply(get, answers.next());
+    });
   }
 
   /// {@return a loop actor that replies}

@@ -53,40 +53,36 @@ public class AskOnPekko extends PekkoState {
   }
 
   static Behavior<Get> target() {
-    return Behaviors.setup(
-        ctx -> {
-          var answers = new Answers();
-          return Behaviors.receiveMessage(
-              get -> {
-                get.replyTo().tell(answers.next());
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var answers = new Answers();
+      return Behaviors.receiveMessage(get -> {
+        get.replyTo().tell(answers.next());
+        return Behaviors.same();
+      });
+    });
   }
 
   private static Behavior<ToAsker> asker(ActorRef<Get> target) {
-    return Behaviors.setup(
-        ctx -> {
-          var run = new Run();
-          return Behaviors.receiveMessage(
-              message -> {
-                boolean goesOn =
-                    switch (message) {
-                      case Start start -> run.start(start);
-                      case Got got -> run.answered();
-                      case Failed(var cause) -> throw new IllegalStateException(cause);
-                    };
-                if (goesOn) {
-                  ctx.ask(
-                      Integer.class,
-                      target,
-                      TIMEOUT,
-                      Get::new,
-                      (answer, failure) -> failure == null ? new Got(answer) : new Failed(failure));
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var run = new Run();
+      return Behaviors.receiveMessage(message -> {
+        boolean goesOn =
+            switch (message) {
+              case Start start -> run.start(start);
+              case Got got -> run.answered();
+              case Failed(var cause) -> throw new IllegalStateException(cause);
+            };
+        if (goesOn) {
+          ctx.ask(
+              Integer.class,
+              target,
+              TIMEOUT,
+              Get::new,
+              (answer, failure) -> failure == null ? new Got(answer) : new Failed(failure));
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   /// Counts the replies.

@@ -48,32 +48,28 @@ public class AskingActorsOnPekko extends PekkoState {
   }
 
   private static Behavior<Get> target() {
-    return Behaviors.setup(
-        ctx -> {
-          var answers = new Answers();
-          return Behaviors.receiveMessage(
-              get -> {
-                get.replyTo().tell(new Got(answers.next()));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var answers = new Answers();
+      return Behaviors.receiveMessage(get -> {
+        get.replyTo().tell(new Got(answers.next()));
+        return Behaviors.same();
+      });
+    });
   }
 
   private static Behavior<ToAsker> asker(List<ActorRef<Get>> targets) {
-    return Behaviors.setup(
-        ctx -> {
-          var self = ctx.getSelf();
-          var tour = new Tour();
-          return Behaviors.receiveMessage(
-              message -> {
-                if (message instanceof Start(int position, int asks, CountDownLatch done)) {
-                  tour.start(position, asks, done);
-                }
-                if (tour.goesOn()) {
-                  tour.pick(targets).tell(new Get(self));
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var self = ctx.getSelf();
+      var tour = new Tour();
+      return Behaviors.receiveMessage(message -> {
+        if (message instanceof Start(int position, int asks, CountDownLatch done)) {
+          tour.start(position, asks, done);
+        }
+        if (tour.goesOn()) {
+          tour.pick(targets).tell(new Get(self));
+        }
+        return Behaviors.same();
+      });
+    });
   }
 }

@@ -48,12 +48,11 @@ public class AskingThreads {
     for (int i = 0; i < THREADS; i++) {
       var tour = new Tour();
       tour.start(i, ASKS / THREADS, done);
-      Thread.startVirtualThread(
-          () -> {
-            while (tour.goesOn()) {
-              ask.accept(tour.pick(NAMES));
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        while (tour.goesOn()) {
+          ask.accept(tour.pick(NAMES));
+        }
+      });
     }
     Latches.await(done);
   }

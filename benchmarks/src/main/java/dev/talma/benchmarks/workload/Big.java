@@ -119,13 +119,12 @@ public class Big {
 
   public static class Loop extends Peers {
     public Loop() {
-      super(
-          (mailbox, ctx) -> {
-            var peer = new Peer();
-            for (var message : mailbox) {
-              peer.handle(message, ctx);
-            }
-          });
+      super((mailbox, ctx) -> {
+        var peer = new Peer();
+        for (var message : mailbox) {
+          peer.handle(message, ctx);
+        }
+      });
     }
   }
 

@@ -32,15 +32,13 @@ public class BigOnPekko extends PekkoState {
   }
 
   private static Behavior<ToPeer> peer() {
-    return Behaviors.setup(
-        ctx -> {
-          var peer = new Peer(ctx);
-          return Behaviors.receiveMessage(
-              message -> {
-                peer.handle(message);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var peer = new Peer(ctx);
+      return Behaviors.receiveMessage(message -> {
+        peer.handle(message);
+        return Behaviors.same();
+      });
+    });
   }
 
   private static final class Peer {

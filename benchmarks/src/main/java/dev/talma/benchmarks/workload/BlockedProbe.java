@@ -60,26 +60,25 @@ public final class BlockedProbe {
     var answerTime = new AtomicLong();
     var sent = new AtomicLong();
     long begin = System.nanoTime();
-    blocker.during(
-        () -> {
-          for (int i = 0; i < ACTORS; i++) {
-            group.tell(
-                i,
-                () -> {
-                  if (blocker.block() > 0) {
-                    done.countDown();
-                  }
-                });
-          }
-          sent.set(System.nanoTime());
-          group.tell(
-              ACTORS,
-              () -> {
-                answerTime.set(System.nanoTime());
-                answered.countDown();
-              });
-          sleepUntil(begin + BLOCKED_NANOS);
-        });
+    blocker.during(() -> {
+      for (int i = 0; i < ACTORS; i++) {
+        group.tell(
+            i,
+            () -> {
+              if (blocker.block() > 0) {
+                done.countDown();
+              }
+            });
+      }
+      sent.set(System.nanoTime());
+      group.tell(
+          ACTORS,
+          () -> {
+            answerTime.set(System.nanoTime());
+            answered.countDown();
+          });
+      sleepUntil(begin + BLOCKED_NANOS);
+    });
     boolean all = await(done, begin);
     long allNanos = System.nanoTime() - begin;
     boolean quick = await(answered, begin);

@@ -102,17 +102,16 @@ public final class CallsProbe {
     ActorRef<Ping> last = system.spawn(ECHO);
     ActorRef<Ping> named = system.spawn("named", ECHO);
     ActorRef<Ping> watcher =
-        system.spawn(
-            (mailbox, ctx) -> {
-              all.forEach(each -> ctx.monitor(each, _ -> new Ping()));
-              all.forEach(ctx::link);
-              for (Ping ping : mailbox) {
-                ctx.monitor(last, _ -> new Ping()).cancel();
-                ctx.link(last);
-                ctx.unlink(last);
-                ctx.reply(ping);
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          all.forEach(each -> ctx.monitor(each, _ -> new Ping()));
+          all.forEach(ctx::link);
+          for (Ping ping : mailbox) {
+            ctx.monitor(last, _ -> new Ping()).cancel();
+            ctx.link(last);
+            ctx.unlink(last);
+            ctx.reply(ping);
+          }
+        });
     Map<String, Callable<?>> calls = new HashMap<>();
     calls.put("find", () -> system.find(named.path()));
     calls.put("find-unnamed", () -> system.find(last.path()));

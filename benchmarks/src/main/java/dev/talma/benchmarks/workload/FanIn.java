@@ -83,11 +83,10 @@ public class FanIn {
 
   /// {@return a counting handler}
   static Actor<ToSink> events() {
-    return Actor.handler(
-        () -> {
-          var tally = new Tally();
-          return (message, ctx) -> tally.take(message);
-        });
+    return Actor.handler(() -> {
+      var tally = new Tally();
+      return (message, ctx) -> tally.take(message);
+    });
   }
 
   /// {@return a counting actor of the loop style}

@@ -28,14 +28,12 @@ public class FanInOnPekko extends PekkoState {
   }
 
   static Behavior<ToSink> sink() {
-    return Behaviors.setup(
-        ctx -> {
-          var tally = new Tally();
-          return Behaviors.receiveMessage(
-              message -> {
-                tally.take(message);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var tally = new Tally();
+      return Behaviors.receiveMessage(message -> {
+        tally.take(message);
+        return Behaviors.same();
+      });
+    });
   }
 }

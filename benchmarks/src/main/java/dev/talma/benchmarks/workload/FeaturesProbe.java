@@ -102,13 +102,12 @@ public final class FeaturesProbe {
   /// Each actor has one timer, and each timer has its own instant.
   private void advanceThroughTimers(String key, int actors) throws Exception {
     Actor<Integer> sleeper =
-        Actor.handler(
-            () ->
-                (millis, ctx) -> {
-                  if (millis > 0) {
-                    var _ = ctx.schedule(0, Duration.ofMillis(millis));
-                  }
-                });
+        Actor.handler(() ->
+            (millis, ctx) -> {
+              if (millis > 0) {
+                var _ = ctx.schedule(0, Duration.ofMillis(millis));
+              }
+            });
     rounds.measureBatches(
         key,
         MICROSECONDS,
@@ -118,11 +117,10 @@ public final class FeaturesProbe {
               system.spawn(sleeper).send(millis);
             }
             system.settle();
-            return Batch.of(
-                () -> {
-                  system.advance(Duration.ofMillis(actors));
-                  return actors;
-                });
+            return Batch.of(() -> {
+              system.advance(Duration.ofMillis(actors));
+              return actors;
+            });
           }
         });
   }
@@ -136,33 +134,30 @@ public final class FeaturesProbe {
           var system = ActorSystem.create("features");
           var subscribed = new CountDownLatch(CALLS);
           Actor<String> reader =
-              Actor.handler(
-                  () ->
-                      (topic, ctx) -> {
-                        var _ = news.on(system, topic).subscribe(ctx, text -> text);
-                        subscribed.countDown();
-                      });
+              Actor.handler(() ->
+                  (topic, ctx) -> {
+                    var _ = news.on(system, topic).subscribe(ctx, text -> text);
+                    subscribed.countDown();
+                  });
           for (int topic = 0; topic < CALLS; topic++) {
             system.spawn(reader).send("topic-" + topic);
           }
           Latches.await(subscribed);
-          return Batch.of(
-              () -> {
-                system.close();
-                return CALLS;
-              });
+          return Batch.of(() -> {
+            system.close();
+            return CALLS;
+          });
         });
   }
 
   private void inHandler(String key, ActorSystem system, Runnable call) throws Exception {
     ActorRef<CountDownLatch> caller =
         system.spawn(
-            Actor.handler(
-                () ->
-                    (done, _) -> {
-                      call.run();
-                      done.countDown();
-                    }));
+            Actor.handler(() ->
+                (done, _) -> {
+                  call.run();
+                  done.countDown();
+                }));
     rounds.measure(
         key,
         MICROSECONDS,
@@ -186,16 +181,15 @@ public final class FeaturesProbe {
           var release = new CompletableFuture<Void>();
           var pool = system.spawn(Router.pool(WORKERS, worker, Routing.leastLoaded()));
           Batch batch =
-              Batch.of(
-                  () -> {
-                    for (int job = 0; job < JOBS; job++) {
-                      pool.send(release);
-                    }
-                    while (pool.waiting() > 0) {
-                      Thread.yield();
-                    }
-                    return JOBS;
-                  });
+              Batch.of(() -> {
+                for (int job = 0; job < JOBS; job++) {
+                  pool.send(release);
+                }
+                while (pool.waiting() > 0) {
+                  Thread.yield();
+                }
+                return JOBS;
+              });
           release.complete(null);
           pool.stop();
           boolean _ = pool.awaitTermination(Latches.TIMEOUT);
@@ -213,14 +207,13 @@ public final class FeaturesProbe {
         MILLISECONDS,
         () -> {
           System.gc(); // so that each listing begins without a window of names
-          return Batch.of(
-              () -> {
-                List<String> page = system.runningNames(rooms, "", 100);
-                while (!page.isEmpty()) {
-                  page = system.runningNames(rooms, page.getLast(), 100);
-                }
-                return 1;
-              });
+          return Batch.of(() -> {
+            List<String> page = system.runningNames(rooms, "", 100);
+            while (!page.isEmpty()) {
+              page = system.runningNames(rooms, page.getLast(), 100);
+            }
+            return 1;
+          });
         });
   }
 

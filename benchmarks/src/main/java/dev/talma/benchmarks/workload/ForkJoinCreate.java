@@ -47,14 +47,13 @@ public class ForkJoinCreate {
   public static class Events extends Parent {
     public Events() {
       super(
-          Actor.handler(
-              () ->
-                  (create, ctx) -> {
-                    for (int i = 0; i < CHILDREN; i++) {
-                      ctx.spawn(Actor.handler(() -> new Child(create.ended)))
-                          .send(new Work(create.ended));
-                    }
-                  }));
+          Actor.handler(() ->
+              (create, ctx) -> {
+                for (int i = 0; i < CHILDREN; i++) {
+                  ctx.spawn(Actor.handler(() -> new Child(create.ended)))
+                      .send(new Work(create.ended));
+                }
+              }));
     }
   }
 
@@ -81,14 +80,13 @@ public class ForkJoinCreate {
         (mailbox, ctx) -> mailbox.iterator().next().ended.countDown();
 
     public Loop() {
-      super(
-          (mailbox, ctx) -> {
-            for (var create : mailbox) {
-              for (int i = 0; i < CHILDREN; i++) {
-                ctx.spawn(CHILD).send(new Work(create.ended));
-              }
-            }
-          });
+      super((mailbox, ctx) -> {
+        for (var create : mailbox) {
+          for (int i = 0; i < CHILDREN; i++) {
+            ctx.spawn(CHILD).send(new Work(create.ended));
+          }
+        }
+      });
     }
   }
 

@@ -21,12 +21,11 @@ public class ForkJoinCreateOnPekko extends PekkoState {
   }
 
   private static Behavior<Create> parent() {
-    return Behaviors.receive(
-        (ctx, create) -> {
-          for (int i = 0; i < ForkJoinCreate.CHILDREN; i++) {
-            ctx.spawnAnonymous(CHILD).tell(new Work(create.ended()));
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receive((ctx, create) -> {
+      for (int i = 0; i < ForkJoinCreate.CHILDREN; i++) {
+        ctx.spawnAnonymous(CHILD).tell(new Work(create.ended()));
+      }
+      return Behaviors.same();
+    });
   }
 }

@@ -113,12 +113,11 @@ public class GenServers {
 
     private ActorRef<Job> spawnClient() {
       return system.spawn(
-          Actor.<Job>handler(
-              () ->
-                  (job, ctx) -> {
-                    job.work().run(ctx, server);
-                    job.done().countDown();
-                  }));
+          Actor.<Job>handler(() ->
+              (job, ctx) -> {
+                job.work().run(ctx, server);
+                job.done().countDown();
+              }));
     }
 
     void tell(Work work) throws InterruptedException {

@@ -58,13 +58,12 @@ public final class InstrumentsProbe {
               "writer",
               Row.class,
               () ->
-                  Actor.<Row>handler(
-                      () ->
-                          (row, ctx) -> {
-                            if (row.isLast()) {
-                              ctx.reply(row, true);
-                            }
-                          }))
+                  Actor.<Row>handler(() ->
+                      (row, ctx) -> {
+                        if (row.isLast()) {
+                          ctx.reply(row, true);
+                        }
+                      }))
           .withConstantInitialState();
 
   private final Setup setup;
@@ -121,15 +120,14 @@ public final class InstrumentsProbe {
 
   private void messages(ActorSystem system) throws Exception {
     Actor<Ball> player =
-        Actor.handler(
-            () ->
-                (ball, ctx) -> {
-                  if (ball.left() == 0) {
-                    ball.done().countDown();
-                  } else {
-                    ball.back().send(new Ball(ball.left() - 1, ctx.self(), ball.done()));
-                  }
-                });
+        Actor.handler(() ->
+            (ball, ctx) -> {
+              if (ball.left() == 0) {
+                ball.done().countDown();
+              } else {
+                ball.back().send(new Ball(ball.left() - 1, ctx.self(), ball.done()));
+              }
+            });
     ActorRef<Ball> first = system.spawn(player);
     ActorRef<Ball> second = system.spawn(player);
     rounds.measure(
@@ -147,14 +145,13 @@ public final class InstrumentsProbe {
     ActorRef<Ask.Get> target = system.spawn(Ask.eventsTarget());
     ActorRef<CountDownLatch> asker =
         system.spawn(
-            Actor.handler(
-                () ->
-                    (done, _) -> {
-                      for (int i = 0; i < ASKS; i++) {
-                        var _ = target.ask(new Ask.Get());
-                      }
-                      done.countDown();
-                    }));
+            Actor.handler(() ->
+                (done, _) -> {
+                  for (int i = 0; i < ASKS; i++) {
+                    var _ = target.ask(new Ask.Get());
+                  }
+                  done.countDown();
+                }));
     rounds.measure(
         "ask",
         1,
@@ -178,19 +175,18 @@ public final class InstrumentsProbe {
     ActorRef<Pages> importer =
         here.spawn(
             "import-7c9e6679-7425-40de-944b-e07fc1f90ae7",
-            Actor.handler(
-                () ->
-                    (pages, ctx) -> {
-                      for (int i = 1; i < ROWS_OF_A_PAGE; i++) {
-                        writer.send(new Row(false));
-                      }
-                      var _ = writer.ask(new Row(true), Duration.ofMinutes(1));
-                      if (pages.left() == 1) {
-                        pages.done().countDown();
-                      } else {
-                        ctx.self().send(new Pages(pages.left() - 1, pages.done()));
-                      }
-                    }));
+            Actor.handler(() ->
+                (pages, ctx) -> {
+                  for (int i = 1; i < ROWS_OF_A_PAGE; i++) {
+                    writer.send(new Row(false));
+                  }
+                  var _ = writer.ask(new Row(true), Duration.ofMinutes(1));
+                  if (pages.left() == 1) {
+                    pages.done().countDown();
+                  } else {
+                    ctx.self().send(new Pages(pages.left() - 1, pages.done()));
+                  }
+                }));
     rounds.measure(
         "remote",
         1,

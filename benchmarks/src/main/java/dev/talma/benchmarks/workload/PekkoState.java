@@ -29,11 +29,10 @@ public abstract class PekkoState {
 
   private final ActorSystem<Task> system =
       ActorSystem.create(
-          Behaviors.receive(
-              (guardian, task) -> {
-                task.run(guardian);
-                return Behaviors.same();
-              }),
+          Behaviors.receive((guardian, task) -> {
+            task.run(guardian);
+            return Behaviors.same();
+          }),
           "baseline");
 
   final ActorSystem<?> system() {

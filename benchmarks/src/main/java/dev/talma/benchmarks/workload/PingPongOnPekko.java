@@ -36,33 +36,30 @@ public class PingPongOnPekko extends PekkoState {
   }
 
   private static Behavior<ToPing> ping(ActorRef<Ping<ActorRef<ToPing>>> pong) {
-    return Behaviors.setup(
-        ctx -> {
-          var self = ctx.getSelf();
-          var game = new Game();
-          return Behaviors.receiveMessage(
-              message -> {
-                switch (message) {
-                  case Start start -> {
-                    game.start(start);
-                    pong.tell(new Ping<>(self));
-                  }
-                  case Pong back -> {
-                    if (game.goesOn()) {
-                      pong.tell(new Ping<>(self));
-                    }
-                  }
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var self = ctx.getSelf();
+      var game = new Game();
+      return Behaviors.receiveMessage(message -> {
+        switch (message) {
+          case Start start -> {
+            game.start(start);
+            pong.tell(new Ping<>(self));
+          }
+          case Pong back -> {
+            if (game.goesOn()) {
+              pong.tell(new Ping<>(self));
+            }
+          }
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   private static Behavior<Ping<ActorRef<ToPing>>> pong() {
-    return Behaviors.receiveMessage(
-        ball -> {
-          ball.sender().tell(Pong.PONG);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(ball -> {
+      ball.sender().tell(Pong.PONG);
+      return Behaviors.same();
+    });
   }
 }

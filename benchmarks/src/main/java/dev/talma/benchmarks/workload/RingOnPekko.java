@@ -34,22 +34,20 @@ public class RingOnPekko extends PekkoState {
   }
 
   private static Behavior<ToMember> member() {
-    return Behaviors.setup(
-        ctx -> {
-          var state = new State(ctx.getSelf());
-          return Behaviors.receiveMessage(
-              message -> {
-                switch (message) {
-                  case Token token -> {
-                    if (token.goesOn()) {
-                      state.next.tell(token.next());
-                    }
-                  }
-                  case Next(var member) -> state.next = member;
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(ctx -> {
+      var state = new State(ctx.getSelf());
+      return Behaviors.receiveMessage(message -> {
+        switch (message) {
+          case Token token -> {
+            if (token.goesOn()) {
+              state.next.tell(token.next());
+            }
+          }
+          case Next(var member) -> state.next = member;
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   private static final class State {

@@ -59,22 +59,20 @@ public class SelectiveReceive {
 
   public static class Unmarked extends Picking {
     public Unmarked() {
-      super(
-          (question, mailbox, ctx, answerer) -> {
-            answerer.send(new Question(question, ctx.self()));
-            return mailbox.receive(answerTo(question));
-          });
+      super((question, mailbox, ctx, answerer) -> {
+        answerer.send(new Question(question, ctx.self()));
+        return mailbox.receive(answerTo(question));
+      });
     }
   }
 
   public static class Marked extends Picking {
     public Marked() {
-      super(
-          (question, mailbox, ctx, answerer) -> {
-            var mark = mailbox.mark();
-            answerer.send(new Question(question, ctx.self()));
-            return mailbox.receive(mark, answerTo(question), Latches.TIMEOUT).orElseThrow();
-          });
+      super((question, mailbox, ctx, answerer) -> {
+        var mark = mailbox.mark();
+        answerer.send(new Question(question, ctx.self()));
+        return mailbox.receive(mark, answerTo(question), Latches.TIMEOUT).orElseThrow();
+      });
     }
   }
 
@@ -108,14 +106,13 @@ public class SelectiveReceive {
           };
       var answers = system.spawn(answerer);
       picker =
-          system.spawn(
-              (mailbox, ctx) -> {
-                for (var message : mailbox) {
-                  if (message instanceof Prepare) {
-                    pick(mailbox, ctx, answers, way);
-                  } // otherwise drop the message, which had to wait until now
-                }
-              });
+          system.spawn((mailbox, ctx) -> {
+            for (var message : mailbox) {
+              if (message instanceof Prepare) {
+                pick(mailbox, ctx, answers, way);
+              } // otherwise drop the message, which had to wait until now
+            }
+          });
     }
 
     private static void pick(

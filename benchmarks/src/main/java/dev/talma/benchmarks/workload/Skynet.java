@@ -159,14 +159,13 @@ public class Skynet {
       var result = new Result();
       ActorRef<ToNode> top =
           system.spawn(
-              Actor.handler(
-                  () ->
-                      (message, ctx) -> {
-                        if (message instanceof Sum(long value)) {
-                          result.set(value);
-                          ctx.stopNow();
-                        }
-                      }));
+              Actor.handler(() ->
+                  (message, ctx) -> {
+                    if (message instanceof Sum(long value)) {
+                      result.set(value);
+                      ctx.stopNow();
+                    }
+                  }));
       system.spawn(node).send(new Start(0, LEAVES, top));
       result.check();
     }

@@ -20,24 +20,22 @@ public class SkynetOnPekko extends PekkoState {
     var result = new Result();
     ActorRef<ToNode> top =
         spawn(
-            Behaviors.receiveMessage(
-                message -> {
-                  if (message instanceof Sum(long value)) {
-                    result.set(value);
-                    return Behaviors.stopped();
-                  }
-                  return Behaviors.same();
-                }));
+            Behaviors.receiveMessage(message -> {
+              if (message instanceof Sum(long value)) {
+                result.set(value);
+                return Behaviors.stopped();
+              }
+              return Behaviors.same();
+            }));
     spawn(node()).tell(new Start(0, Skynet.LEAVES, top));
     result.check();
   }
 
   private static Behavior<ToNode> node() {
-    return Behaviors.setup(
-        ctx -> {
-          var node = new Node(ctx);
-          return Behaviors.receiveMessage(node::handle);
-        });
+    return Behaviors.setup(ctx -> {
+      var node = new Node(ctx);
+      return Behaviors.receiveMessage(node::handle);
+    });
   }
 
   private static final class Node {

@@ -63,12 +63,11 @@ public class Spawn {
         };
 
     public Loop() {
-      super(
-          (mailbox, ctx) -> {
-            for (var create : mailbox) {
-              createChildren(create, ctx, CHILD);
-            }
-          });
+      super((mailbox, ctx) -> {
+        for (var create : mailbox) {
+          createChildren(create, ctx, CHILD);
+        }
+      });
     }
   }
 

@@ -20,11 +20,10 @@ public class SpawnOnPekko extends PekkoState {
 
   /// All children share one behaviour, because they have no state.
   private static final Behavior<Hello> CHILD =
-      Behaviors.receiveMessage(
-          hello -> {
-            hello.handled().countDown();
-            return Behaviors.same();
-          });
+      Behaviors.receiveMessage(hello -> {
+        hello.handled().countDown();
+        return Behaviors.same();
+      });
 
   private ActorRef<ToParent> parent = spawn(parent());
 
@@ -43,17 +42,16 @@ public class SpawnOnPekko extends PekkoState {
   }
 
   private static Behavior<ToParent> parent() {
-    return Behaviors.receive(
-        (ctx, message) ->
-            switch (message) {
-              case Create create -> {
-                for (int i = 0; i < Spawn.CHILDREN; i++) {
-                  ctx.spawnAnonymous(CHILD).tell(new Hello(create.handled()));
-                }
-                yield Behaviors.same();
-              }
-              // Pekko calls this function when all children have stopped.
-              case End end -> Behaviors.stopped(() -> end.ended().countDown());
-            });
+    return Behaviors.receive((ctx, message) ->
+        switch (message) {
+          case Create create -> {
+            for (int i = 0; i < Spawn.CHILDREN; i++) {
+              ctx.spawnAnonymous(CHILD).tell(new Hello(create.handled()));
+            }
+            yield Behaviors.same();
+          }
+          // Pekko calls this function when all children have stopped.
+          case End end -> Behaviors.stopped(() -> end.ended().countDown());
+        });
   }
 }

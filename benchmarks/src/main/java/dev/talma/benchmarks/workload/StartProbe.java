@@ -32,12 +32,11 @@ public final class StartProbe {
           case "pekko" -> OnPekko.ask();
           case "events" -> ask(Actor.handler(() -> (get, ctx) -> ctx.reply(get, 1)));
           case "loop" ->
-              ask(
-                  (mailbox, ctx) -> {
-                    for (var get : mailbox) {
-                      ctx.reply(get, 1);
-                    }
-                  });
+              ask((mailbox, ctx) -> {
+                for (var get : mailbox) {
+                  ctx.reply(get, 1);
+                }
+              });
           default -> throw new IllegalArgumentException(args[0]);
         };
     long millis = System.currentTimeMillis() - Long.getLong(LAUNCHED);
@@ -59,11 +58,10 @@ public final class StartProbe {
     static int ask() {
       var system =
           org.apache.pekko.actor.typed.ActorSystem.create(
-              Behaviors.<Question>receiveMessage(
-                  question -> {
-                    question.replyTo().tell(1);
-                    return Behaviors.same();
-                  }),
+              Behaviors.<Question>receiveMessage(question -> {
+                question.replyTo().tell(1);
+                return Behaviors.same();
+              }),
               "start");
       return AskPattern.<Question, Integer>ask(
               system, Question::new, Duration.ofSeconds(5), system.scheduler())

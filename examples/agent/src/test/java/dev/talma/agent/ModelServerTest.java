@@ -41,13 +41,13 @@ class ModelServerTest {
 
   private static String events(String delta, String reason) {
     return """
-        data: {"choices":[{"delta":%s,"finish_reason":null}]}
+    data: {"choices":[{"delta":%s,"finish_reason":null}]}
 
-        data: {"choices":[{"delta":{},"finish_reason":"%s"}]}
+    data: {"choices":[{"delta":{},"finish_reason":"%s"}]}
 
-        data: [DONE]
+    data: [DONE]
 
-        """
+    """
         .formatted(delta, reason);
   }
 

@@ -29,7 +29,8 @@ final class Demo {
         --auction.length=TIME  the time of an auction without late bids; 60s by default
         --server.port=PORT     serves at another port
 
-      examples/auction/README.md explains the code, and how to run two replicas on PostgreSQL.""";
+      examples/auction/README.md explains the code, and how to run two replicas on PostgreSQL.\
+      """;
 
   private Demo() {}
 
@@ -77,13 +78,8 @@ final class Demo {
     ActorStream<View> views = lots.stream("vase", to -> new Watch("Heron", to));
     JdkFlowAdapter.flowPublisherToFlux(views)
         .takeUntil(it -> it.auction().phase() == Phase.SOLD)
-        .map(
-            it ->
-                it.auction().phase()
-                    + " at "
-                    + it.auction().price()
-                    + " EUR, watched by "
-                    + it.names())
+        .map(it ->
+            it.auction().phase() + " at " + it.auction().price() + " EUR, watched by " + it.names())
         .distinctUntilChanged()
         .toIterable()
         .forEach(IO::println);

@@ -82,11 +82,10 @@ class AuctionTest {
     }
     during(this::rejectAllConnections);
     during(postgres::restartAfterKill);
-    during(
-        () -> {
-          started.getLast().process.destroyForcibly().onExit().join();
-          balancer.replicas.removeLast();
-        });
+    during(() -> {
+      started.getLast().process.destroyForcibly().onExit().join();
+      balancer.replicas.removeLast();
+    });
 
     bidders.finish();
     awaitText("#price", "€" + bidders.price("vase"));

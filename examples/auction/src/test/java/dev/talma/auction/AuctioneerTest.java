@@ -30,10 +30,8 @@ class AuctioneerTest {
             "auction",
             test ->
                 test.withVirtualTime()
-                    .withSystem(
-                        it ->
-                            it.withStore(new MemoryStore())
-                                .withTypes(lots, settlements.actors())))) {
+                    .withSystem(it ->
+                        it.withStore(new MemoryStore()).withTypes(lots, settlements.actors())))) {
       ActorRef<Lot> vase = system.actor(lots, "vase");
       ActorStream<View> views = ActorStream.of(system, lots, "vase", to -> new Watch("Heron", to));
       Probe<View> viewer = system.probe(views);

@@ -26,14 +26,12 @@ final class Main {
     // Check this version before the join: actors move here at once, whatever /ready says.
     pool.getConnection().close(); // add the checks of your own tables and settings
     Cluster node =
-        Cluster.join(
-            c ->
-                c.withClusterName("tickets-dev")
-                    .withNode(args[0])
-                    .withPostgres(pool) // keeps the members
-                    .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
-                    .withTypes(
-                        Show.TYPE, Points.TYPE, Lobby.TYPE, purchases.actors(), sales.actors()));
+        Cluster.join(c ->
+            c.withClusterName("tickets-dev")
+                .withNode(args[0])
+                .withPostgres(pool) // keeps the members
+                .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
+                .withTypes(Show.TYPE, Points.TYPE, Lobby.TYPE, purchases.actors(), sales.actors()));
     Runnable shutdown =
         () -> {
           web.stop(5); // takes no more requests, and gives the open ones 5 s

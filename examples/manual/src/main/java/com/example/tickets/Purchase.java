@@ -31,13 +31,11 @@ record Purchase(String show, String order) {
               }
               return key;
             },
-            StepOptions.undo(
-                (key, _) -> {
-                  if (!bank.refund(key, flow.attempt().stepKey())) { // the key of the charge
-                    throw new NothingToUndoException(
-                        "no such charge"); // looks again ten minutes later
-                  }
-                }));
+            StepOptions.undo((key, _) -> {
+              if (!bank.refund(key, flow.attempt().stepKey())) { // the key of the charge
+                throw new NothingToUndoException("no such charge"); // looks again ten minutes later
+              }
+            }));
     flow.pivot("paid"); // from here on, no cancellation and no undo
     if (!flow.ask("sell", Show.TYPE, show, new Show.Sell(order))) {
       flow.run(

@@ -25,13 +25,11 @@ class PartsTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          t ->
-              t.withVirtualTime()
-                  .withSystem(
-                      s ->
-                          s.withStore(new MemoryStore())
-                              .withTypes(Show.TYPE, Points.TYPE, Countdown.TYPE)));
+      TalmaExtension.with(t ->
+          t.withVirtualTime()
+              .withSystem(s ->
+                  s.withStore(new MemoryStore())
+                      .withTypes(Show.TYPE, Points.TYPE, Countdown.TYPE)));
 
   @Test
   void turnstileCounts() {
@@ -43,11 +41,10 @@ class PartsTest {
     var gate = system.gate("forecast");
     ActorRef<Desk> desk =
         system.spawn(
-            Desk.desk(
-                () -> {
-                  gate.pass();
-                  return "sunny";
-                }));
+            Desk.desk(() -> {
+              gate.pass();
+              return "sunny";
+            }));
     var weather = desk.askAsync(new Desk.Weather());
     gate.awaitArrival();
     assertEquals(Map.of("a", 100, "b", 100), desk.ask(new Desk.Overview(List.of("a", "b"))));
@@ -112,10 +109,9 @@ class PartsTest {
   @Test
   void cancellationRefundsAChargeWhoseAnswerWasLost(TestSystem system) {
     Bank silent =
-        afterEachCharge(
-            () -> {
-              throw new IllegalStateException("no answer");
-            });
+        afterEachCharge(() -> {
+          throw new IllegalStateException("no answer");
+        });
     ActorRef<Show> show = system.actor(Show.TYPE, "hamlet");
     show.ask(new Show.Hold("1", "ada"));
     var purchase = Purchase.type(silent).on(system, "1").start(new Purchase("hamlet", "1"));

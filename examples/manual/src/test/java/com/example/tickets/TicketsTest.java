@@ -21,11 +21,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TicketsTest {
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          t ->
-              t.withVirtualTime()
-                  .withSystem(
-                      s -> s.withStore(new MemoryStore()).withTypes(Show.TYPE, Points.TYPE)));
+      TalmaExtension.with(t ->
+          t.withVirtualTime()
+              .withSystem(s -> s.withStore(new MemoryStore()).withTypes(Show.TYPE, Points.TYPE)));
 
   @Test
   void holdSurvivesMovesAndThenExpires(TestSystem system) {

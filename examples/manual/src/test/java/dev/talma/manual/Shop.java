@@ -45,13 +45,12 @@ final class Shop {
     var wallets = counters("wallet").durable();
     HttpServer web = HttpServer.create(new InetSocketAddress("localhost", FreePort.find()), 0);
     Cluster node =
-        Cluster.join(
-            c ->
-                c.withNode(args[0])
-                    .withTiming(Timing.wan()) // the manual's advice for small pods
-                    .withPostgres(database)
-                    .withSystem(s -> s.withStore(Stores.postgres(database)))
-                    .withTypes(carts, wallets));
+        Cluster.join(c ->
+            c.withNode(args[0])
+                .withTiming(Timing.wan()) // the manual's advice for small pods
+                .withPostgres(database)
+                .withSystem(s -> s.withStore(Stores.postgres(database)))
+                .withTypes(carts, wallets));
     applySkeleton(web, node);
     for (var type : List.of(carts, wallets)) {
       web.createContext(

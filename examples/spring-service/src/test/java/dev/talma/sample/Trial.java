@@ -123,11 +123,10 @@ final class Trial {
         .process
         .inputReader()
         .lines()
-        .forEach(
-            line -> {
-              IO.println(line);
-              address.matcher(line).results().forEach(it -> observer.complete(it.group(1)));
-            });
+        .forEach(line -> {
+          IO.println(line);
+          address.matcher(line).results().forEach(it -> observer.complete(it.group(1)));
+        });
   }
 
   private boolean run(String database) throws Exception {

@@ -87,13 +87,12 @@ final class ActorsCommand implements Callable<Integer> {
   /// @param last the last reply of each node
   static ResultFields tables(Map<String, NodeTables> first, Map<String, NodeTables> last) {
     List<ResultFields> missing = new ArrayList<>();
-    last.forEach(
-        (node, reply) -> {
-          if (reply.tables().isEmpty()) {
-            missing.add(
-                new ResultFields().and("node", node).and("reason", "no data: " + reply.reason()));
-          }
-        });
+    last.forEach((node, reply) -> {
+      if (reply.tables().isEmpty()) {
+        missing.add(
+            new ResultFields().and("node", node).and("reason", "no data: " + reply.reason()));
+      }
+    });
     return new ResultFields()
         .and(
             "types",
@@ -118,10 +117,9 @@ final class ActorsCommand implements Callable<Integer> {
       Function<ActorTables, List<T>> table,
       ToDoubleFunction<T> weight) {
     return nodes.entrySet().stream()
-        .flatMap(
-            node ->
-                node.getValue().tables().map(table).orElse(List.of()).stream()
-                    .map(it -> new Row<>(node.getKey(), it)))
+        .flatMap(node ->
+            node.getValue().tables().map(table).orElse(List.of()).stream()
+                .map(it -> new Row<>(node.getKey(), it)))
         .sorted(
             Comparator.comparingDouble((Row<T> it) -> weight.applyAsDouble(it.fields)).reversed());
   }
@@ -135,13 +133,12 @@ final class ActorsCommand implements Callable<Integer> {
     Optional<Double> growth =
         Optional.ofNullable(first.get(row.node))
             .flatMap(NodeTables::tables)
-            .map(
-                tables ->
-                    type.actors()
-                        - tables.types().stream()
-                            .filter(it -> it.actorType().equals(type.actorType()))
-                            .mapToDouble(OfType::actors)
-                            .sum());
+            .map(tables ->
+                type.actors()
+                    - tables.types().stream()
+                        .filter(it -> it.actorType().equals(type.actorType()))
+                        .mapToDouble(OfType::actors)
+                        .sum());
     var counts = new ResultFields();
     new TreeMap<>(type.handlers()).forEach(counts::and);
     String names =

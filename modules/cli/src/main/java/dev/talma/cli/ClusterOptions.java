@@ -56,15 +56,14 @@ final class ClusterOptions {
     String host = bind == null ? towards(members.getFirst()) : bind;
     String node = "cli-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     Cluster cluster =
-        Cluster.join(
-            settings ->
-                tls.applyTo(settings)
-                    .withClient()
-                    .withClusterName(name)
-                    .withNode(node)
-                    .withBind(host, 0)
-                    .withSeeds(members.stream().map(Address::toString).toArray(String[]::new))
-                    .withTiming(isLoopback(host) ? Timing.local() : Timing.lan()));
+        Cluster.join(settings ->
+            tls.applyTo(settings)
+                .withClient()
+                .withClusterName(name)
+                .withNode(node)
+                .withBind(host, 0)
+                .withSeeds(members.stream().map(Address::toString).toArray(String[]::new))
+                .withTiming(isLoopback(host) ? Timing.local() : Timing.lan()));
     if (!cluster.awaitReady(PATIENCE)) {
       cluster.close();
       throw CommandFailure.failed(
@@ -90,10 +89,8 @@ final class ClusterOptions {
     }
     DataSource database =
         StoreOptions.postgres(postgres)
-            .orElseThrow(
-                () ->
-                    CommandFailure.wrongUse(
-                        "Name the cluster: --seed HOST:PORT or --postgres URL"));
+            .orElseThrow(() ->
+                CommandFailure.wrongUse("Name the cluster: --seed HOST:PORT or --postgres URL"));
     List<Address> stored = Cluster.addressesIn(database, name);
     if (stored.isEmpty()) {
       throw CommandFailure.failed("The cluster \"" + name + "\" has no members");

@@ -105,11 +105,10 @@ final class NewCommand implements Runnable {
       Optional<PinnedVersion> pinned = pinnedVersion();
       pinned.ifPresent(it -> files.replaceAll(it::applyTo));
       write(files, target);
-      pinned.ifPresent(
-          it ->
-              out.printf(
-                  "%nThe project uses Talma %s from %s. ./talma publish puts that version there.%n",
-                  it.version(), it.repository()));
+      pinned.ifPresent(it ->
+          out.printf(
+              "%nThe project uses Talma %s from %s. ./talma publish puts that version there.%n",
+              it.version(), it.repository()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make " + folder, e);
     }

@@ -106,11 +106,10 @@ final class SignalCommand implements Callable<Integer> {
     List<String[]> signals = answer.get().stream().skip(1).map(it -> it.split(" ", 2)).toList();
     output.result(
         signals.stream()
-            .map(
-                it ->
-                    new ResultFields()
-                        .and("message", it[0])
-                        .and("example", new ResultFields.Json(it[1])))
+            .map(it ->
+                new ResultFields()
+                    .and("message", it[0])
+                    .and("example", new ResultFields.Json(it[1])))
             .toList(),
         signals.stream().map(it -> it[0] + " '" + it[1] + "'").toList());
     return 0;

@@ -23,12 +23,11 @@ final class StateCommand {
     try (StoreAdmin store = database.open()) {
       output.table(
           store.groups(Integer.MAX_VALUE).stream()
-              .map(
-                  it ->
-                      new ResultFields()
-                          .and("type", it.type())
-                          .and("label", it.label())
-                          .and("count", it.count()))
+              .map(it ->
+                  new ResultFields()
+                      .and("type", it.type())
+                      .and("label", it.label())
+                      .and("count", it.count()))
               .toList(),
           "The store has no actors.",
           "type",
@@ -136,11 +135,10 @@ final class StateCommand {
           limit
               .read(n -> StoredMaps.page(store, place, n), output, "--after with the last key")
               .stream()
-              .map(
-                  it ->
-                      new ResultFields()
-                          .and("key", it.key())
-                          .and("value", new ResultFields.Json(it.json())))
+              .map(it ->
+                  new ResultFields()
+                      .and("key", it.key())
+                      .and("value", new ResultFields.Json(it.json())))
               .toList(),
           "There are no further rows.",
           "key",

@@ -37,14 +37,13 @@ final class SummaryCommand implements Runnable {
           "message");
       rows.stream()
           .filter(Summary.Row::isPartial)
-          .map(
-              it ->
-                  String.format(
-                      Locale.ROOT,
-                      "The summary has only the first %,d %s workflows of the type %s, by name. Their counts are lower bounds, and rows may be missing.",
-                      Summary.MAX_READ,
-                      it.phase(),
-                      it.actorType()))
+          .map(it ->
+              String.format(
+                  Locale.ROOT,
+                  "The summary has only the first %,d %s workflows of the type %s, by name. Their counts are lower bounds, and rows may be missing.",
+                  Summary.MAX_READ,
+                  it.phase(),
+                  it.actorType()))
           .distinct()
           .forEach(output::remark);
     }

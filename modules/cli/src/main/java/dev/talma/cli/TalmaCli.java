@@ -92,11 +92,10 @@ public final class TalmaCli {
     return all.setExpandAtFiles(false) // a name may begin with @
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Path.class, text -> ConfiguredPath.of(Path.of(text)))
-        .setExecutionStrategy(
-            parsed -> {
-              parsed.asCommandLineList().forEach(TalmaCli::requireValues);
-              return new CommandLine.RunLast().execute(parsed);
-            })
+        .setExecutionStrategy(parsed -> {
+          parsed.asCommandLineList().forEach(TalmaCli::requireValues);
+          return new CommandLine.RunLast().execute(parsed);
+        })
         .setParameterExceptionHandler((wrong, _) -> refuse(wrong))
         .setExecutionExceptionHandler((failure, command, _) -> fail(failure, command));
   }

@@ -39,11 +39,10 @@ final class TimeArgumentParser {
     return age(text.strip())
         .flatMap(age -> attempt(() -> now.minus(age)))
         .or(() -> forms.stream().flatMap(form -> attempt(form).stream()).findFirst())
-        .orElseThrow(
-            () ->
-                CommandFailure.wrongUse(
-                    "A time is like 30m, 2h, 1d12h, yesterday, 2027-01-31, 08:00, 2027-01-31T08:00 or 2027-01-31T08:00Z, and not "
-                        + text));
+        .orElseThrow(() ->
+            CommandFailure.wrongUse(
+                "A time is like 30m, 2h, 1d12h, yesterday, 2027-01-31, 08:00, 2027-01-31T08:00 or 2027-01-31T08:00Z, and not "
+                    + text));
   }
 
   private static String withDate(String text, LocalDate today) {

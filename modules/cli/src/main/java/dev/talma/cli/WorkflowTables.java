@@ -33,21 +33,19 @@ final class WorkflowTables {
     var positions = new Positions(store);
     return rows.stream()
         .gather(Gatherers.windowFixed(BATCH))
-        .flatMap(
-            batch -> {
-              Map<ActorId, List<Position>> found = positions.of(batch);
-              return batch.stream()
-                  .map(
-                      row -> {
-                        Optional<Position> at =
-                            found.getOrDefault(row.actor(), List.of()).stream()
-                                .filter(filter.get()::matches)
-                                .findFirst();
-                        return listed(store, row)
-                            .and("at", at.map(Position::call))
-                            .and("since", age(at.flatMap(Position::since)));
-                      });
-            })
+        .flatMap(batch -> {
+          Map<ActorId, List<Position>> found = positions.of(batch);
+          return batch.stream()
+              .map(row -> {
+                Optional<Position> at =
+                    found.getOrDefault(row.actor(), List.of()).stream()
+                        .filter(filter.get()::matches)
+                        .findFirst();
+                return listed(store, row)
+                    .and("at", at.map(Position::call))
+                    .and("since", age(at.flatMap(Position::since)));
+              });
+        })
         .toList();
   }
 

@@ -33,14 +33,13 @@ class ClusterCommandsTest {
     PGSimpleDataSource source = TestPostgres.newSchema();
     String database = "--postgres=" + source.getUrl() + "&user=postgres";
     try (Cluster node =
-        Cluster.join(
-            c ->
-                c.withNode("north")
-                    .withClusterName("shop")
-                    .withRoles("web")
-                    .withPostgres(source)
-                    .withTiming(Timing.local())
-                    .withTls(Tls.pem(certificate, key, authority)))) {
+        Cluster.join(c ->
+            c.withNode("north")
+                .withClusterName("shop")
+                .withRoles("web")
+                .withPostgres(source)
+                .withTiming(Timing.local())
+                .withTls(Tls.pem(certificate, key, authority)))) {
       assertTrue(node.awaitReady(Duration.ofSeconds(30)));
       Run.of("members", "--seed", node.address(), "--cluster", "shop", "--tls", folder)
           .prints("NAME   ADDRESS", "north  " + node.address() + "  up      100 %  web");
@@ -82,7 +81,8 @@ class ClusterCommandsTest {
         """
         {"types":[{"type":"room","node":"new","actors":25,"growth":15.0,"rate":2.5,"handlers":{"Room":1}}],\
         "busiest":[{"actor":"/room:a","node":"new","busy":0.9,"computing":0.5,"rate":2.5,"handler":"Room"}],\
-        "largest":[],"unknown":[{"node":"silent","reason":"no data: No answer"}]}""",
+        "largest":[],"unknown":[{"node":"silent","reason":"no data: No answer"}]}\
+        """,
         JsonOutput.of(tables));
   }
 

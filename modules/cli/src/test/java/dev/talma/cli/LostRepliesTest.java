@@ -116,13 +116,12 @@ class LostRepliesTest {
   void allPrintsItsSumsIfTheSearchFailsAfterABatch() {
     Stream<List<InterventionClient.Change>> batches =
         Stream.of(true, false)
-            .map(
-                isFirst -> {
-                  if (!isFirst) {
-                    throw LOST;
-                  }
-                  return List.of(SIGNAL);
-                });
+            .map(isFirst -> {
+              if (!isFirst) {
+                throw LOST;
+              }
+              return List.of(SIGNAL);
+            });
     StoreAdmin store = store(OK, List.of(), Optional.of(""));
     Run run = run(60, (client, output) -> client.makeAll(batches, store, output));
     run.fails(1, "further matches stay as they are");

@@ -75,11 +75,9 @@ class NewCommandTest {
       Pattern.compile("]\\(([^)#:]+)[)#]")
           .matcher(Files.readString(page))
           .results()
-          .forEach(
-              link ->
-                  assertTrue(
-                      Files.exists(page.resolveSibling(link.group(1))),
-                      page + ": " + link.group()));
+          .forEach(link ->
+              assertTrue(
+                  Files.exists(page.resolveSibling(link.group(1))), page + ": " + link.group()));
     }
     assertTrue(
         Files.readString(project.resolve("talma-manual/durable.md"))

@@ -128,10 +128,9 @@ class RehearsalAfterCommandsTest {
           "reserve",
           _ -> {},
           StepOptions.retry(ONCE)
-              .withUndo(
-                  (_, _) -> {
-                    throw new StepRejectedException("The reservation is unknown");
-                  }));
+              .withUndo((_, _) -> {
+                throw new StepRejectedException("The reservation is unknown");
+              }));
     }
     flow.run("ship", ONCE, _ -> callService());
     return item;

@@ -103,11 +103,10 @@ class StoreCommandsTest {
         test ->
             test.withTime(time)
                 .toleratingCrashes()
-                .withSystem(
-                    s ->
-                        s.withStore(store)
-                            .withAskTimeout(Duration.ofDays(1))
-                            .withTypes(payments, trips.actors())));
+                .withSystem(s ->
+                    s.withStore(store)
+                        .withAskTimeout(Duration.ofDays(1))
+                        .withTypes(payments, trips.actors())));
   }
 
   private static void passTheNap(TestSystem shop, WorkflowHandle<?, ?>... started) {
@@ -149,12 +148,11 @@ class StoreCommandsTest {
       isBankDown.set(false);
       Run.servedBy(shop, time, "parked", "retry", id, store)
           .prints("Done: retry the parked work " + id);
-      Await.untilPasses(
-          () -> {
-            time.advance(Duration.ofMillis(100));
-            Run.of("state", "show", "payment", NAME, "--json", store)
-                .prints("\"state\":9007199254740993");
-          });
+      Await.untilPasses(() -> {
+        time.advance(Duration.ofMillis(100));
+        Run.of("state", "show", "payment", NAME, "--json", store)
+            .prints("\"state\":9007199254740993");
+      });
       Run.of("parked", "list", store).prints("No work is parked.");
       Run.of("parked", "retry", id, store).fails(3, "No work with the id");
     }

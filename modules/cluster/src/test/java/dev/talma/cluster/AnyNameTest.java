@@ -44,19 +44,17 @@ class AnyNameTest {
       ActorType.of("device", Device.class, AnyNameTest::device);
 
   private static Actor<Device> device(String name) {
-    return Actor.handler(
-        () ->
-            (message, ctx) -> {
-              switch (message) {
-                case Device.Who who ->
-                    ctx.reply(
-                        who,
-                        List.of(name, ctx.self().name(), ctx.self().path(), ctx.system().name()));
-                case Device.Self self -> ctx.reply(self, ctx.self());
-                case Device.Child child ->
-                    ctx.reply(child, ctx.spawn(child.name(), device(child.name())));
-              }
-            });
+    return Actor.handler(() ->
+        (message, ctx) -> {
+          switch (message) {
+            case Device.Who who ->
+                ctx.reply(
+                    who, List.of(name, ctx.self().name(), ctx.self().path(), ctx.system().name()));
+            case Device.Self self -> ctx.reply(self, ctx.self());
+            case Device.Child child ->
+                ctx.reply(child, ctx.spawn(child.name(), device(child.name())));
+          }
+        });
   }
 
   /// Checks that actors with all given names work. {@return the nodes on which the actors live}

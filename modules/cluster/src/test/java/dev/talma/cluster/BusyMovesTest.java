@@ -71,10 +71,9 @@ class BusyMovesTest {
   private static ShardOwners owners(int nodes) {
     List<AgreedMember> members =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(
-                i ->
-                    new AgreedMember(
-                        new NodeId("node-" + i, "x"), new Address("x", i), 1, Set.of(), 1, false))
+            .mapToObj(i ->
+                new AgreedMember(
+                    new NodeId("node-" + i, "x"), new Address("x", i), 1, Set.of(), 1, false))
             .toList();
     ClusterIdentity identity = new ClusterIdentity(0, members.getFirst().id());
     return new ShardOwners(Views.view(identity, 1, members, List.of(JOB.name())));
@@ -107,10 +106,9 @@ class BusyMovesTest {
         name + " has been told to go",
         () ->
             node.snapshot().children().stream()
-                .anyMatch(
-                    each ->
-                        each.path().equals("/job:" + name)
-                            && each.state() == ActorSnapshot.State.STOPPING));
+                .anyMatch(each ->
+                    each.path().equals("/job:" + name)
+                        && each.state() == ActorSnapshot.State.STOPPING));
   }
 
   @Test

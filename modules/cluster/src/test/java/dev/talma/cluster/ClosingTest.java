@@ -64,12 +64,11 @@ class ClosingTest {
   void askThatWaitsForSeedsFailsWhenItsNodeCloses() throws Exception {
     try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Cluster node =
-          Cluster.join(
-              s ->
-                  s.withNode("waits")
-                      .withSeeds("127.0.0.1:" + silent.getLocalPort())
-                      .withMinMembers(2)
-                      .withTypes(Chat.ROOM));
+          Cluster.join(s ->
+              s.withNode("waits")
+                  .withSeeds("127.0.0.1:" + silent.getLocalPort())
+                  .withMinMembers(2)
+                  .withTypes(Chat.ROOM));
       CompletableFuture<String> asked = node.actor(Chat.ROOM, "it").askAsync(new Chat.Host(), LONG);
       node.close();
       assertEquals("The node waits is closed", closed(asked));
@@ -83,11 +82,8 @@ class ClosingTest {
   void askThroughRefusedNodeFailsWithReason() {
     try (var first = Cluster.join(s -> s.withNode("same").withTypes(Chat.ROOM));
         var second =
-            Cluster.join(
-                s ->
-                    s.withNode("same")
-                        .withSeeds(first.address().toString())
-                        .withTypes(Chat.ROOM))) {
+            Cluster.join(s ->
+                s.withNode("same").withSeeds(first.address().toString()).withTypes(Chat.ROOM))) {
       ActorRef<Chat> room = second.actor(Chat.ROOM, "it");
       String why = closed(assertThrows(AskException.class, () -> room.ask(new Chat.Host(), LONG)));
       assertTrue(why.startsWith("The node same cannot be a member"), why);
@@ -140,11 +136,8 @@ class ClosingTest {
     try (Cluster first = Cluster.join(s -> s.withNode("first").withTiming(timing))) {
       for (int i = 0; i < 3; i++) {
         try (Cluster leaver =
-            Cluster.join(
-                s ->
-                    s.withNode("leaver")
-                        .withTiming(timing)
-                        .withSeeds(first.address().toString()))) {
+            Cluster.join(s ->
+                s.withNode("leaver").withTiming(timing).withSeeds(first.address().toString()))) {
           assertTrue(leaver.awaitMembers(2, LONG));
         }
         Await.until("the node is removed", lease.dividedBy(2), () -> first.members().size() == 1);

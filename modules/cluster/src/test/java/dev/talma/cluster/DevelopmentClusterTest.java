@@ -95,12 +95,11 @@ class DevelopmentClusterTest {
   void addedNodeCanHaveOtherSettings() {
     try (var cluster = DevelopmentCluster.start(1, Counters.COUNTER)) {
       Cluster newer =
-          cluster.add(
-              s ->
-                  s.withNode("newer")
-                      .withRoles("back")
-                      .withTypes(Counters.COUNTER, BACK)
-                      .withWeight(2));
+          cluster.add(s ->
+              s.withNode("newer")
+                  .withRoles("back")
+                  .withTypes(Counters.COUNTER, BACK)
+                  .withWeight(2));
       assertEquals(List.of("node-1", "newer"), names(cluster));
       assertEquals("newer", newer.actor(BACK, "new").ask(new Counter.Where()));
       assertThrows(IllegalArgumentException.class, () -> cluster.actor(BACK, "new"));

@@ -37,14 +37,13 @@ class FactoriesTest {
   private final ActorType<Work> good = ActorType.of("good", Work.class, this::good);
 
   private Actor<Work> good() {
-    return Actor.handler(
-        () ->
-            (msg, ctx) -> {
-              switch (msg) {
-                case Work.Now it -> ctx.reply(it, "now");
-                case Work.Later it -> deferred.add(ctx.deferReply(it));
-              }
-            });
+    return Actor.handler(() ->
+        (msg, ctx) -> {
+          switch (msg) {
+            case Work.Now it -> ctx.reply(it, "now");
+            case Work.Later it -> deferred.add(ctx.deferReply(it));
+          }
+        });
   }
 
   /// {@return the reference to an actor that lives on the second node}

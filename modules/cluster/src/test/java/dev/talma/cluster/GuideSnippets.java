@@ -68,61 +68,55 @@ final class GuideSnippets {
 
   void onRealMachines(Path certificate, Path key, Path authority) {
     var system =
-        Cluster.join(
-            c ->
-                c.withClusterName("shop-production")
-                    .withNode("node-1")
-                    .withBind("0.0.0.0", 8001)
-                    .withAdvertised("node-1.example.com", 8001)
-                    .withSeeds(
-                        "node-1.example.com:8001",
-                        "node-2.example.com:8001",
-                        "node-3.example.com:8001")
-                    .withTls(Tls.pem(certificate, key, authority))
-                    .withTypes(COUNTER));
+        Cluster.join(c ->
+            c.withClusterName("shop-production")
+                .withNode("node-1")
+                .withBind("0.0.0.0", 8001)
+                .withAdvertised("node-1.example.com", 8001)
+                .withSeeds(
+                    "node-1.example.com:8001", "node-2.example.com:8001", "node-3.example.com:8001")
+                .withTls(Tls.pem(certificate, key, authority))
+                .withTypes(COUNTER));
     system.close();
   }
 
   void replica(
       String name, String host, Path certificate, Path key, Path authority, DataSource dataSource) {
     var system =
-        Cluster.join(
-            c ->
-                c.withClusterName("shop-production")
-                    .withNode(name)
-                    .withBind("0.0.0.0", 8001)
-                    .withAdvertised(host, 8001)
-                    .withTls(Tls.pem(certificate, key, authority))
-                    .withPostgres(dataSource) // keeps the members and the locks
-                    .withSystem(s -> s.withStore(Stores.postgres(dataSource))) // keeps the states
-                    .withTypes(COUNTER.durable()));
+        Cluster.join(c ->
+            c.withClusterName("shop-production")
+                .withNode(name)
+                .withBind("0.0.0.0", 8001)
+                .withAdvertised(host, 8001)
+                .withTls(Tls.pem(certificate, key, authority))
+                .withPostgres(dataSource) // keeps the members and the locks
+                .withSystem(s -> s.withStore(Stores.postgres(dataSource))) // keeps the states
+                .withTypes(COUNTER.durable()));
     system.close();
   }
 
   void client(String seed) {
     try (var client =
-        Cluster.join(
-            c ->
-                c.withClusterName("visits-dev")
-                    .withNode("report-job")
-                    .withClient()
-                    .withSeeds(seed)
-                    .withTypes(COUNTER))) {
+        Cluster.join(c ->
+            c.withClusterName("visits-dev")
+                .withNode("report-job")
+                .withClient()
+                .withSeeds(seed)
+                .withTypes(COUNTER))) {
       int visits = client.actor(COUNTER, "visits").ask(new Counter.Get());
     }
   }
 
   void joining(Path cert, Path key, Path ca, DataSource dataSource) {
     try (var system =
-        Cluster.join(
-            c ->
-                c.withClusterName("shop-production")
-                    .withNode("node-1")
-                    .withBind("0.0.0.0", 8001)
-                    .withAdvertised("node-1.example.com", 8001)
-                    .withPostgres(dataSource)
-                    .withTls(Tls.pem(cert, key, ca))
-                    .withTypes(COUNTER))) {
+        Cluster.join(c ->
+            c.withClusterName("shop-production")
+                .withNode("node-1")
+                .withBind("0.0.0.0", 8001)
+                .withAdvertised("node-1.example.com", 8001)
+                .withPostgres(dataSource)
+                .withTls(Tls.pem(cert, key, ca))
+                .withTypes(COUNTER))) {
       ActorRef<Counter> ref = system.actor(COUNTER, "visits"); // on whichever node it lives
       ref.send(new Counter.Increment(1));
       int n = ref.ask(new Counter.Get());

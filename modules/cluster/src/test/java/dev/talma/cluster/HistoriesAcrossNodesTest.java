@@ -40,14 +40,13 @@ class HistoriesAcrossNodesTest {
           "writer",
           Row.class,
           () ->
-              Actor.<Row>handler(
-                      () ->
-                          (row, _) -> {
-                            database.await();
-                            if (row.number() == 1_000 || row.number() == ROWS - 1) {
-                              throw new IOException("on purpose");
-                            }
-                          })
+              Actor.<Row>handler(() ->
+                      (row, _) -> {
+                        database.await();
+                        if (row.number() == 1_000 || row.number() == ROWS - 1) {
+                          throw new IOException("on purpose");
+                        }
+                      })
                   .supervised(Restart.always()));
 
   @Test

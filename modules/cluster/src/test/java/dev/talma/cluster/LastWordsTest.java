@@ -106,22 +106,17 @@ class LastWordsTest {
     // with a short queue, many messages still wait when the node leaves
     Outbound narrow = Outbound.defaults().withFrames(4);
     try (var first =
-        Cluster.join(
-            s ->
-                settings(s, narrow)
-                    .withTiming(Timing.local())
-                    .withNode("first")
-                    .withRoles("stays"))) {
+        Cluster.join(s ->
+            settings(s, narrow).withTiming(Timing.local()).withNode("first").withRoles("stays"))) {
       for (int round = 0; round < ROUNDS; round++) {
         String what = "seed " + seed + ", round " + round;
         int count = 1 + random.nextInt(60);
         Cluster leaver =
-            Cluster.join(
-                s ->
-                    settings(s, narrow)
-                        .withTiming(Timing.local())
-                        .withNode("leaver")
-                        .withSeeds(first.address().toString()));
+            Cluster.join(s ->
+                settings(s, narrow)
+                    .withTiming(Timing.local())
+                    .withNode("leaver")
+                    .withSeeds(first.address().toString()));
         try (leaver) {
           assertTrue(leaver.awaitMembers(2, LONG), what);
           assertTrue(first.awaitMembers(2, LONG), what);
@@ -177,12 +172,11 @@ class LastWordsTest {
     int port = FreePort.find();
     try (var first = Cluster.join(s -> s.withTiming(Timing.local()).withNode("first"))) {
       Cluster leaver =
-          Cluster.join(
-              s ->
-                  s.withTiming(Timing.local())
-                      .withNode("leaver")
-                      .withBind("127.0.0.1", port)
-                      .withSeeds(first.address().toString()));
+          Cluster.join(s ->
+              s.withTiming(Timing.local())
+                  .withNode("leaver")
+                  .withBind("127.0.0.1", port)
+                  .withSeeds(first.address().toString()));
       assertTrue(leaver.awaitMembers(2, LONG));
       assertFalse(leaver.isTerminated());
       leaver.terminate();

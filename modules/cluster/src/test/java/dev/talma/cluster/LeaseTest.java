@@ -129,15 +129,14 @@ class LeaseTest {
       for (int i = 0; i < 30; i++) {
         Cluster node = cluster.node(i % 3);
         all.add(
-            threads.submit(
-                () -> {
-                  try (Lease lease = lock(node)) {
-                    assertEquals(1, inside.incrementAndGet());
-                    tokens.add(lease.token());
-                    assertEquals(0, inside.decrementAndGet());
-                  }
-                  return null;
-                }));
+            threads.submit(() -> {
+              try (Lease lease = lock(node)) {
+                assertEquals(1, inside.incrementAndGet());
+                tokens.add(lease.token());
+                assertEquals(0, inside.decrementAndGet());
+              }
+              return null;
+            }));
       }
       for (Future<?> each : all) {
         each.get(LONG.toSeconds(), TimeUnit.SECONDS);

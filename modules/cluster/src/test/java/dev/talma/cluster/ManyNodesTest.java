@@ -113,14 +113,13 @@ class ManyNodesTest {
   private void join(int number, int port) {
     nodes.put(
         number,
-        Cluster.join(
-            settings ->
-                settings
-                    .withNode("node-" + number)
-                    .withBind("127.0.0.1", port)
-                    .withSeeds(seeds)
-                    .withTiming(Timing.local())
-                    .withTypes(COUNTER)));
+        Cluster.join(settings ->
+            settings
+                .withNode("node-" + number)
+                .withBind("127.0.0.1", port)
+                .withSeeds(seeds)
+                .withTiming(Timing.local())
+                .withTypes(COUNTER)));
   }
 
   /// Waits until each node sees exactly the running nodes as members.
@@ -138,12 +137,11 @@ class ManyNodesTest {
   private void whileAdding(Cluster client, Runnable changes) throws InterruptedException {
     AtomicBoolean over = new AtomicBoolean();
     Thread adding =
-        Thread.startVirtualThread(
-            () -> {
-              do {
-                add(client);
-              } while (!over.get());
-            });
+        Thread.startVirtualThread(() -> {
+          do {
+            add(client);
+          } while (!over.get());
+        });
     try {
       changes.run();
     } finally {
@@ -176,13 +174,12 @@ class ManyNodesTest {
     List<CompletableFuture<Integer>> counts = ask(client, 0, LONG);
     assertAll(
         IntStream.range(0, COUNTERS)
-            .mapToObj(
-                i ->
-                    () -> {
-                      int count = counts.get(i).join();
-                      assertTrue(
-                          count >= acknowledged[i] || afresh.contains(i),
-                          () -> "n" + i + " has " + count + " of " + acknowledged[i]);
-                    }));
+            .mapToObj(i ->
+                () -> {
+                  int count = counts.get(i).join();
+                  assertTrue(
+                      count >= acknowledged[i] || afresh.contains(i),
+                      () -> "n" + i + " has " + count + " of " + acknowledged[i]);
+                }));
   }
 }

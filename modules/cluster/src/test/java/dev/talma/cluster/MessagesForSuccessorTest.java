@@ -60,16 +60,15 @@ class MessagesForSuccessorTest {
           "events",
           Work.class,
           () ->
-              Actor.handler(
-                  () -> {
-                    int[] handled = {0};
-                    return (work, ctx) -> {
-                      handle(work, handled[0]++, ctx);
-                      if (handled[0] == MOST) {
-                        ctx.stop();
-                      }
-                    };
-                  }));
+              Actor.handler(() -> {
+                int[] handled = {0};
+                return (work, ctx) -> {
+                  handle(work, handled[0]++, ctx);
+                  if (handled[0] == MOST) {
+                    ctx.stop();
+                  }
+                };
+              }));
 
   /// These actors end all the time, because their idle timeout is very short.
   static final ActorType<Work> IDLE =

@@ -289,11 +289,10 @@ class MoreEdgesTest {
             assertThrows(
                 UncheckedIOException.class,
                 () ->
-                    Cluster.join(
-                        s ->
-                            s.withNode("late")
-                                .withBind("127.0.0.1", taken.getLocalPort())
-                                .withTypes(EAGER)));
+                    Cluster.join(s ->
+                        s.withNode("late")
+                            .withBind("127.0.0.1", taken.getLocalPort())
+                            .withTypes(EAGER)));
         assertInstanceOf(IOException.class, thrown.getCause());
         assertTrue(thrown.getCause().getMessage().contains("" + taken.getLocalPort()));
       }
@@ -301,11 +300,10 @@ class MoreEdgesTest {
     assertThrows(
         RuntimeException.class,
         () ->
-            Cluster.join(
-                s -> {
-                  Path none = Path.of("no", "such", "file.pem");
-                  return s.withNode("late").withTls(Tls.pem(none, none, none)).withTypes(EAGER);
-                }));
+            Cluster.join(s -> {
+              Path none = Path.of("no", "such", "file.pem");
+              return s.withNode("late").withTls(Tls.pem(none, none, none)).withTypes(EAGER);
+            }));
     var twice =
         assertThrows(
             IllegalArgumentException.class,

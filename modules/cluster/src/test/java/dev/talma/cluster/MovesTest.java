@@ -247,12 +247,11 @@ class MovesTest {
     try (var stays =
         Cluster.join(s -> s.withTiming(Timing.local()).withNode("stays").withTypes(stateless))) {
       Cluster leaver =
-          Cluster.join(
-              s ->
-                  s.withTiming(Timing.local())
-                      .withNode("leaver")
-                      .withSeeds(stays.address().toString())
-                      .withTypes(stateful));
+          Cluster.join(s ->
+              s.withTiming(Timing.local())
+                  .withNode("leaver")
+                  .withSeeds(stays.address().toString())
+                  .withTypes(stateful));
       assertTrue(leaver.awaitMembers(2, Duration.ofSeconds(20)));
       assertTrue(stays.awaitMembers(2, Duration.ofSeconds(20)));
       assertEquals("leaver", leaver.actor(stateful, nameOn(leaver, stateful)).ask(new Gate.Host()));
@@ -273,10 +272,8 @@ class MovesTest {
   private static void awaitDeparture(Cluster node, String name) {
     long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
     while (node.snapshot().children().stream()
-        .noneMatch(
-            each ->
-                each.path().equals("/gate:" + name)
-                    && each.state() == ActorSnapshot.State.STOPPING)) {
+        .noneMatch(each ->
+            each.path().equals("/gate:" + name) && each.state() == ActorSnapshot.State.STOPPING)) {
       assertTrue(System.nanoTime() - end < 0, "the actor was not told to move");
       Thread.onSpinWait();
     }
@@ -410,19 +407,17 @@ class MovesTest {
   void actorTypeWithRoleRunsOnlyOnNodesWithThatRole() {
     ActorType<Gate> type = GATE.withRole("backend");
     try (var backend =
-            Cluster.join(
-                c ->
-                    c.withNode("back")
-                        .withRoles("backend")
-                        .withTypes(type)
-                        .withTiming(Timing.local()));
+            Cluster.join(c ->
+                c.withNode("back")
+                    .withRoles("backend")
+                    .withTypes(type)
+                    .withTiming(Timing.local()));
         var frontend =
-            Cluster.join(
-                c ->
-                    c.withNode("front")
-                        .withSeeds(backend.address().toString())
-                        .withTypes(type)
-                        .withTiming(Timing.local()))) {
+            Cluster.join(c ->
+                c.withNode("front")
+                    .withSeeds(backend.address().toString())
+                    .withTypes(type)
+                    .withTiming(Timing.local()))) {
       assertTrue(awaited(frontend, 2));
       assertTrue(awaited(backend, 2));
       for (int i = 0; i < 20; i++) {
@@ -437,13 +432,12 @@ class MovesTest {
     try (var light =
             Cluster.join(c -> c.withNode("light").withTypes(GATE).withTiming(Timing.local()));
         var heavy =
-            Cluster.join(
-                c ->
-                    c.withNode("heavy")
-                        .withWeight(3)
-                        .withSeeds(light.address().toString())
-                        .withTypes(GATE)
-                        .withTiming(Timing.local()))) {
+            Cluster.join(c ->
+                c.withNode("heavy")
+                    .withWeight(3)
+                    .withSeeds(light.address().toString())
+                    .withTypes(GATE)
+                    .withTiming(Timing.local()))) {
       assertTrue(awaited(light, 2));
       assertEquals(0.75, light.shares().get(heavy.id()), 0.1);
     }

@@ -64,15 +64,14 @@ class ReadinessTest {
       assertTrue(first.awaitReady(LONG));
       AtomicBoolean over = new AtomicBoolean();
       CompletableFuture<Boolean> alwaysReady =
-          CompletableFuture.supplyAsync(
-              () -> {
-                boolean ready = true;
-                while (ready && !over.get()) {
-                  ready = first.isReady();
-                  Thread.yield();
-                }
-                return ready;
-              });
+          CompletableFuture.supplyAsync(() -> {
+            boolean ready = true;
+            while (ready && !over.get()) {
+              ready = first.isReady();
+              Thread.yield();
+            }
+            return ready;
+          });
       try (Cluster second = node("second", s -> s.withSeeds(first.address().toString()))) {
         assertTrue(second.awaitMembers(2, LONG));
       }

@@ -79,13 +79,12 @@ class RepliesAcrossNodesTest extends TwoNodes {
     assertEquals("node-2", next());
     here()
         .spawn(
-            listener(
-                ctx ->
-                    ctx.ask(
-                        room,
-                        new Chat.Ignore(),
-                        reply -> reply,
-                        failure -> failure.getClass().getSimpleName())));
+            listener(ctx ->
+                ctx.ask(
+                    room,
+                    new Chat.Ignore(),
+                    reply -> reply,
+                    failure -> failure.getClass().getSimpleName())));
     assertEquals("NotAnsweredException", next());
   }
 
@@ -95,10 +94,8 @@ class RepliesAcrossNodesTest extends TwoNodes {
     ActorRef<Chat> room = remoteRoom();
     here()
         .spawn(
-            listener(
-                ctx ->
-                    room.send(
-                        new Chat.Join(ctx.adapt(Chat.Heard.class, line -> "adapted " + line)))));
+            listener(ctx ->
+                room.send(new Chat.Join(ctx.adapt(Chat.Heard.class, line -> "adapted " + line)))));
     Object heardLine = null;
     for (int i = 0; heardLine == null && i < 200; i++) { // until the adapter has joined the room
       room.send(new Chat.Say("hello"));
@@ -121,12 +118,11 @@ class RepliesAcrossNodesTest extends TwoNodes {
       Chat.Later never = new Chat.Later(LONG);
       room.send(never, near.spawn(listener(_ -> {})));
       near.spawn(
-          listener(
-              ctx -> {
-                ask(ctx, room, never);
-                // The reply to this ask shows that the first request has arrived.
-                ctx.ask(room, new Chat.Host(), reply -> reply);
-              }));
+          listener(ctx -> {
+            ask(ctx, room, never);
+            // The reply to this ask shows that the first request has arrived.
+            ctx.ask(room, new Chat.Host(), reply -> reply);
+          }));
       assertEquals("node-3", next());
       three.crash(doomed);
       assertEquals("NodeLostException", next());

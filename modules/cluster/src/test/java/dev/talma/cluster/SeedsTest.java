@@ -40,12 +40,11 @@ class SeedsTest {
   void nodeKnowsItselfByAddressAtWhichItListens() throws Exception {
     int port = FreePort.find();
     try (Cluster node =
-        Cluster.join(
-            s ->
-                s.withBind("127.0.0.1", port)
-                    .withAdvertised("127.0.0.2", port)
-                    .withTiming(Timing.local().withRejoinInterval(Duration.ofMillis(20)))
-                    .withSeeds("localhost:" + port, "127.0.0.1:" + port))) {
+        Cluster.join(s ->
+            s.withBind("127.0.0.1", port)
+                .withAdvertised("127.0.0.2", port)
+                .withTiming(Timing.local().withRejoinInterval(Duration.ofMillis(20)))
+                .withSeeds("localhost:" + port, "127.0.0.1:" + port))) {
       assertTrue(node.awaitReady(Duration.ofSeconds(20)));
     }
   }

@@ -31,13 +31,12 @@ class TracingAcrossNodesTest {
           "place",
           Place.class,
           () ->
-              Actor.handler(
-                  () ->
-                      (message, ctx) -> {
-                        switch (message) {
-                          case Place.Trace request -> ctx.reply(request, "" + CURRENT.get());
-                        }
-                      }));
+              Actor.handler(() ->
+                  (message, ctx) -> {
+                    switch (message) {
+                      case Place.Trace request -> ctx.reply(request, "" + CURRENT.get());
+                    }
+                  }));
 
   /// A trace that is a text.
   private static final class Texts implements Tracing {

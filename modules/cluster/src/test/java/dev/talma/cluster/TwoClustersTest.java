@@ -22,12 +22,8 @@ class TwoClustersTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   private static Cluster join(String name, String... seeds) {
-    return Cluster.join(
-        s ->
-            s.withNode(name)
-                .withTiming(Timing.local())
-                .withSeeds(seeds)
-                .withTypes(Counters.COUNTER));
+    return Cluster.join(s ->
+        s.withNode(name).withTiming(Timing.local()).withSeeds(seeds).withTypes(Counters.COUNTER));
   }
 
   private static void add(Cluster node, int amount) {

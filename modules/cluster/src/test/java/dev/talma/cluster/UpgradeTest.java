@@ -102,19 +102,17 @@ class UpgradeTest {
   @BeforeAll
   static void begin() throws InterruptedException {
     upgraded =
-        Cluster.join(
-            s ->
-                s.withTiming(Timing.local())
-                    .withNode("upgraded")
-                    .withRoles("back")
-                    .withTypes(OLD, NEW, BACK, FRESH));
+        Cluster.join(s ->
+            s.withTiming(Timing.local())
+                .withNode("upgraded")
+                .withRoles("back")
+                .withTypes(OLD, NEW, BACK, FRESH));
     older =
-        Cluster.join(
-            s ->
-                s.withTiming(Timing.local())
-                    .withNode("older")
-                    .withSeeds(upgraded.address().toString())
-                    .withTypes(OLD));
+        Cluster.join(s ->
+            s.withTiming(Timing.local())
+                .withNode("older")
+                .withSeeds(upgraded.address().toString())
+                .withTypes(OLD));
     assertTrue(upgraded.awaitMembers(2, LONG));
     assertTrue(older.awaitMembers(2, LONG));
   }
@@ -183,13 +181,12 @@ class UpgradeTest {
     try (var front =
             Cluster.join(s -> s.withTiming(Timing.local()).withNode("front").withTypes(OLD, BACK));
         var behind =
-            Cluster.join(
-                s ->
-                    s.withTiming(Timing.local())
-                        .withNode("behind")
-                        .withRoles("back")
-                        .withSeeds(front.address().toString())
-                        .withTypes(OLD))) {
+            Cluster.join(s ->
+                s.withTiming(Timing.local())
+                    .withNode("behind")
+                    .withRoles("back")
+                    .withSeeds(front.address().toString())
+                    .withTypes(OLD))) {
       assertTrue(front.awaitMembers(2, LONG));
       assertTrue(behind.awaitMembers(2, LONG));
       ActorRef<Talk> homeless = front.actor(BACK, "any");

@@ -75,11 +75,10 @@ class WritingTest {
     try (var cluster = DevelopmentCluster.start(2, SLIP)) {
       ActorRef<Slip> far = cluster.actor(SLIP, nameThere(cluster, "far-"));
       far.send(new Slip.Plain("first"));
-      ON_READ.set(
-          () -> {
-            reads.countDown();
-            awaitUnchecked(joined);
-          });
+      ON_READ.set(() -> {
+        reads.countDown();
+        awaitUnchecked(joined);
+      });
       Thread sender = Thread.ofVirtual().start(() -> far.send(new Slip.Slow("second")));
       assertTrue(reads.await(30, TimeUnit.SECONDS));
       Cluster third = cluster.add(); // returns when all nodes agree

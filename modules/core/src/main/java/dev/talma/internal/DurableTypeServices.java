@@ -38,10 +38,9 @@ public final class DurableTypeServices {
   /// {@return the companion of a type that the system knows, made at the first call}
   public Optional<Companion> of(ActorType<?> type) {
     return type.companion()
-        .map(
-            factory ->
-                byType.computeIfAbsent(
-                    type.name(), name -> checked(name, factory.apply(system.facade()))));
+        .map(factory ->
+            byType.computeIfAbsent(
+                type.name(), name -> checked(name, factory.apply(system.facade()))));
   }
 
   /// {@return the pinned actors that this system still needs; empty until it shuts down}

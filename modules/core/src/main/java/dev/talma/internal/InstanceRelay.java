@@ -210,11 +210,9 @@ public final class InstanceRelay {
       return Optional.empty();
     }
     if (question.isEmpty()) {
-      ask.ifPresent(
-          it ->
-              it.fail(
-                  new AskFailure.NotSent(
-                      addressed.to, "another instance runs it, without a cluster")));
+      ask.ifPresent(it ->
+          it.fail(
+              new AskFailure.NotSent(addressed.to, "another instance runs it, without a cluster")));
     } else if (ask.isPresent()) {
       sent.put(
           numbers, new Sent(addressed, question.get().kind(), holder, System.nanoTime() + life));
@@ -314,10 +312,8 @@ public final class InstanceRelay {
       Optional.ofNullable(timer).ifPresent(Cancellable::cancel);
       Object outcome = Objects.requireNonNull(outcome());
       if (!(outcome instanceof AskFailure.Cancelled)) {
-        answers.add(
-            () ->
-                new RelayEnvelope(
-                    asker, LIFE, question.answer(request, outcome, translator).text()));
+        answers.add(() ->
+            new RelayEnvelope(asker, LIFE, question.answer(request, outcome, translator).text()));
         LockSupport.unpark(thread);
       }
     }

@@ -210,12 +210,11 @@ final class LoadShedder {
         reportOverload(cell);
       }
     }
-    unswept.forEach(
-        (cell, since) -> {
-          if (System.nanoTime() - since >= SWEEP_NANOS && unswept.remove(cell, since)) {
-            removeAbandoned(cell);
-          }
-        });
+    unswept.forEach((cell, since) -> {
+      if (System.nanoTime() - since >= SWEEP_NANOS && unswept.remove(cell, since)) {
+        removeAbandoned(cell);
+      }
+    });
     long now = system.time().nanoTime();
     meters.values().removeIf(meter -> now - meter.lastLate > LoadSheddingPolicy.EVIDENCE_NANOS);
     return !(meters.isEmpty() && unswept.isEmpty()) && !system.isClosing();

@@ -122,16 +122,15 @@ final class RejectionRestart {
   static void begin(ActorRuntime<?> cell, Throwable rejection, Envelope message) {
     Optional<Throwable> loss =
         lossOf(cell)
-            .map(
-                what ->
-                    new IllegalStateException(
-                        PlainText.of(
-                            "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
-                                .formatted(
-                                    cell,
-                                    message.messageType(),
-                                    rejection.getClass().getName(),
-                                    what))));
+            .map(what ->
+                new IllegalStateException(
+                    PlainText.of(
+                        "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
+                            .formatted(
+                                cell,
+                                message.messageType(),
+                                rejection.getClass().getName(),
+                                what))));
     cell.resources().rejectionRestart = new RejectionRestart(cell.resources(), message, loss);
   }
 

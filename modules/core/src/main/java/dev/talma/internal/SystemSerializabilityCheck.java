@@ -61,16 +61,14 @@ public final class SystemSerializabilityCheck {
       Stream.concat(state.stream(), protocol.stream())
           .forEach(why -> warnings.add("It works here, but a cluster could not send it. " + why));
     } else if ((state.isPresent() || protocol.isPresent()) && storeRefuses(system, type)) {
-      state.ifPresent(
-          why ->
-              refusals.add("The system does not start, because a state cannot be stored. " + why));
+      state.ifPresent(why ->
+          refusals.add("The system does not start, because a state cannot be stored. " + why));
       protocol.ifPresent(this::unstorable);
     }
     for (Rows<?> rows : type.rows()) {
       refusal(rows.values().type(), "the " + rows + of, true)
-          .ifPresent(
-              why ->
-                  refusals.add("The system does not start, because rows cannot be stored. " + why));
+          .ifPresent(why ->
+              refusals.add("The system does not start, because rows cannot be stored. " + why));
     }
     type.events().flatMap(it -> refusal(it, "an event" + of, true)).ifPresent(this::unstorable);
   }

@@ -180,9 +180,9 @@ public enum RecordTable {
     try (PreparedStatement select =
         connection.prepareStatement(
             """
-        select engine from information_schema.tables join information_schema.engines using (engine)
-        where table_schema = database() and table_name = ? and transactions <> 'YES'
-        """)) {
+            select engine from information_schema.tables join information_schema.engines using (engine)
+            where table_schema = database() and table_name = ? and transactions <> 'YES'
+            """)) {
       select.setString(1, table);
       try (ResultSet row = select.executeQuery()) {
         if (row.next()) {

@@ -21,14 +21,13 @@ public final class WorkCounter {
   public void execute(Executor executor, Runnable task) {
     begun.incrementAndGet();
     try {
-      executor.execute(
-          () -> {
-            try {
-              task.run();
-            } finally {
-              ended.incrementAndGet();
-            }
-          });
+      executor.execute(() -> {
+        try {
+          task.run();
+        } finally {
+          ended.incrementAndGet();
+        }
+      });
     } catch (RuntimeException | Error notStarted) {
       ended.incrementAndGet();
       throw notStarted;

@@ -57,11 +57,10 @@ class ExitTest {
       ActorSystem system = ActorSystem.create("exit");
       Runtime.getRuntime()
           .addShutdownHook(
-              new Thread(
-                  () -> {
-                    system.close();
-                    IO.println("the system has closed");
-                  }));
+              new Thread(() -> {
+                system.close();
+                IO.println("the system has closed");
+              }));
       Actor<String> child =
           (mailbox, _) -> {
             for (String _ : mailbox) {}
@@ -70,24 +69,22 @@ class ExitTest {
       ActorRef<String> handler =
           system.spawn(
               "handler",
-              Actor.handler(
-                  () ->
-                      new Handler<String>() {
-                        @Override
-                        public void init(Context<String> ctx) {
-                          ctx.spawn(child);
-                        }
+              Actor.handler(() ->
+                  new Handler<String>() {
+                    @Override
+                    public void init(Context<String> ctx) {
+                      ctx.spawn(child);
+                    }
 
-                        @Override
-                        public void handle(String message, Context<String> ctx) {
-                          ActorRef<String> self = ctx.self();
-                          Actor<String> asker =
-                              (_, _) ->
-                                  SystemMessages.ask(self, new Question(), Duration.ofMinutes(1));
-                          assertNotNull(ctx.spawn(asker)); // this child does not end by itself
-                          System.exit(3);
-                        }
-                      }));
+                    @Override
+                    public void handle(String message, Context<String> ctx) {
+                      ActorRef<String> self = ctx.self();
+                      Actor<String> asker =
+                          (_, _) -> SystemMessages.ask(self, new Question(), Duration.ofMinutes(1));
+                      assertNotNull(ctx.spawn(asker)); // this child does not end by itself
+                      System.exit(3);
+                    }
+                  }));
       system.spawn(
           "late",
           (mailbox, _) -> {

@@ -46,13 +46,12 @@ class LifecycleStateTest {
     if (path.size() == MOST) {
       return;
     }
-    TRANSITIONS.forEach(
-        (name, transition) -> {
-          List<String> longer = append(path, name);
-          LifecycleState next = transition.apply(lifecycle);
-          check(lifecycle, next, longer);
-          explore(next, longer);
-        });
+    TRANSITIONS.forEach((name, transition) -> {
+      List<String> longer = append(path, name);
+      LifecycleState next = transition.apply(lifecycle);
+      check(lifecycle, next, longer);
+      explore(next, longer);
+    });
   }
 
   private static List<String> append(List<String> path, String name) {

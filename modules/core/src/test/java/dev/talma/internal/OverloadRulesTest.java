@@ -78,12 +78,11 @@ class OverloadRulesTest {
   void timeShrinksAsTheActorsFillTheHeap() {
     List<Long> seconds =
         Stream.of(2, 10, 60)
-            .map(
-                own ->
-                    new HeapPressureEvictionRule(100 * MB, 80 * MB, 1_000, own * MB, true)
-                        .unusedFor()
-                        .orElseThrow()
-                        .toSeconds())
+            .map(own ->
+                new HeapPressureEvictionRule(100 * MB, 80 * MB, 1_000, own * MB, true)
+                    .unusedFor()
+                    .orElseThrow()
+                    .toSeconds())
             .toList();
     assertEquals(List.of(48L, 15L, 0L), seconds);
   }

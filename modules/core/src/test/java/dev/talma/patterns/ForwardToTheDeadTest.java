@@ -32,11 +32,10 @@ class ForwardToTheDeadTest {
 
   private ActorRef<Who> crashing(String name) {
     Actor<Who> crashing =
-        Actor.handler(
-            () ->
-                (_, _) -> {
-                  throw new IllegalStateException("on purpose");
-                });
+        Actor.handler(() ->
+            (_, _) -> {
+              throw new IllegalStateException("on purpose");
+            });
     return system.spawn(name, crashing);
   }
 

@@ -30,9 +30,8 @@ class PrimitivesSufficeTest {
   void stashAndRouterUseNoInternalClasses() {
     JavaClasses classes =
         new ClassFileImporter()
-            .withImportOption(
-                location ->
-                    PATTERNS.stream().anyMatch(name -> isOf(location.asURI().toString(), name)))
+            .withImportOption(location ->
+                PATTERNS.stream().anyMatch(name -> isOf(location.asURI().toString(), name)))
             .importPackages(Stash.class.getPackageName());
     for (String name : PATTERNS) {
       assertTrue(classes.contain("dev.talma." + name), name + " was not found");

@@ -24,17 +24,16 @@ final class BacklogInFullHeap {
     var sent = new CountDownLatch(1);
     for (int i = 0; i < LOOPS; i++) {
       ActorRef<String> loop =
-          system.spawn(
-              (mailbox, _) -> {
-                sent.await();
-                try {
-                  for (String _ : mailbox) {
-                    work();
-                  }
-                } catch (OutOfMemoryError _) {
-                  hasFailed = true;
-                }
-              });
+          system.spawn((mailbox, _) -> {
+            sent.await();
+            try {
+              for (String _ : mailbox) {
+                work();
+              }
+            } catch (OutOfMemoryError _) {
+              hasFailed = true;
+            }
+          });
       for (int j = 0; j < BACKLOG; j++) {
         loop.send("line");
       }

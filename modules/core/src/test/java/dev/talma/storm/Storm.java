@@ -69,19 +69,18 @@ final class Storm {
   private void run(int rounds) throws InterruptedException {
     Thread.ofPlatform().daemon().name("storm-watch").start(this::watch);
     calm.spawn(
-        Actor.<String>handler(
-            () ->
-                new Handler<String>() {
-                  @Override
-                  public void init(Context<String> ctx) {
-                    ctx.scheduleEvery("tick", Duration.ofMillis(5));
-                  }
+        Actor.<String>handler(() ->
+            new Handler<String>() {
+              @Override
+              public void init(Context<String> ctx) {
+                ctx.scheduleEvery("tick", Duration.ofMillis(5));
+              }
 
-                  @Override
-                  public void handle(String tick, Context<String> ctx) {
-                    ticks.incrementAndGet();
-                  }
-                }));
+              @Override
+              public void handle(String tick, Context<String> ctx) {
+                ticks.incrementAndGet();
+              }
+            }));
     for (int i = 0; i < rounds; i++) {
       StormRound next = new StormRound(calm, seed + i);
       round = next;

@@ -22,11 +22,10 @@ final class WakeUpInFullHeap {
     var started = new CompletableFuture<Thread>();
     var handled = new Semaphore(0);
     ActorRef<String> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              started.complete(Thread.currentThread());
-              mailbox.forEach(_ -> handled.release());
-            });
+        system.spawn((mailbox, _) -> {
+          started.complete(Thread.currentThread());
+          mailbox.forEach(_ -> handled.release());
+        });
     Thread thread = started.get();
     Thread main = Thread.currentThread();
     var phase = new AtomicInteger();
@@ -37,14 +36,13 @@ final class WakeUpInFullHeap {
     Thread _ =
         Thread.ofPlatform()
             .daemon()
-            .start(
-                () -> {
-                  while (main.getState() != Thread.State.TIMED_WAITING) {
-                    phase.set(1);
-                    Thread.yield();
-                  }
-                  hoard = null;
-                });
+            .start(() -> {
+              while (main.getState() != Thread.State.TIMED_WAITING) {
+                phase.set(1);
+                Thread.yield();
+              }
+              hoard = null;
+            });
     while (phase.get() == 0) {
       Thread.onSpinWait();
     }

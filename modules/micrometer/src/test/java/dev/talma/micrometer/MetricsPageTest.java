@@ -81,10 +81,8 @@ class MetricsPageTest {
             1,
             c ->
                 c.withTypes(SAVED, JOB.actors())
-                    .withSystem(
-                        s ->
-                            s.withStore(new MemoryStore())
-                                .withMetrics(new TalmaMetrics(registry))))) {
+                    .withSystem(s ->
+                        s.withStore(new MemoryStore()).withMetrics(new TalmaMetrics(registry))))) {
       int _ = cluster.actor(SAVED, "ada").ask(new Save());
       String _ = JOB.on(cluster.node(0), "ada").start("in").result(Duration.ofMinutes(1));
       Probe<Watch> feed = Probe.in(cluster.node(0), "feed");

@@ -148,10 +148,8 @@ class TalmaMetricsTest {
                     .withTypes(failing)
                     .withMetrics(new TalmaMetrics(registry)))) {
       system.actor(failing, "1").send("begin");
-      Await.untilPasses(
-          () ->
-              assertEquals(
-                  1, Scrape.of(registry).value("talma_work_parked_total", "type", "failing")));
+      Await.untilPasses(() ->
+          assertEquals(1, Scrape.of(registry).value("talma_work_parked_total", "type", "failing")));
     }
   }
 
@@ -168,12 +166,11 @@ class TalmaMetricsTest {
         ActorSystem.create(
             "jobs", s -> s.withStore(new MemoryStore()).withMetrics(new TalmaMetrics(registry)))) {
       job.on(system, "1").start("no number");
-      Await.untilPasses(
-          () ->
-              assertEquals(
-                  1,
-                  Scrape.of(registry)
-                      .value("talma_workflows_total", "cause", "NumberFormatException")));
+      Await.untilPasses(() ->
+          assertEquals(
+              1,
+              Scrape.of(registry)
+                  .value("talma_workflows_total", "cause", "NumberFormatException")));
       assertEquals(
           1, Scrape.of(registry).value("talma_workflow_steps_seconds", "outcome", "returned"));
     }
@@ -254,11 +251,10 @@ class TalmaMetricsTest {
       IntStream.range(0, 110)
           .mapToObj(i -> ActorType.of("order-" + i, Order.class, TalmaMetricsTest::order))
           .map(type -> system.actor(type, "1"))
-          .forEach(
-              order -> {
-                order.send(new Order.Pack(gate));
-                order.send(new Order.Crash());
-              });
+          .forEach(order -> {
+            order.send(new Order.Pack(gate));
+            order.send(new Order.Crash());
+          });
       gate.awaitArrivals(110);
       Scrape scrape = Scrape.of(registry);
       assertEquals(101, scrape.labels("talma_messages_waiting", "type").size());

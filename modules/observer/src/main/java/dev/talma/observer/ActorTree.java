@@ -26,24 +26,22 @@ record ActorTree(ActorSystem system) {
 
   /// Visits the actors and scopes below an actor that the page shows.
   static void walkShown(LiveActor top, Consumer<LiveActor> visitor) {
-    top.walk(
-        actor -> {
-          if (isHidden(actor)) {
-            return false;
-          }
-          visitor.accept(actor);
-          return true;
-        });
+    top.walk(actor -> {
+      if (isHidden(actor)) {
+        return false;
+      }
+      visitor.accept(actor);
+      return true;
+    });
   }
 
   private static void forEachChild(LiveActor parent, Consumer<LiveActor> visitor) {
-    parent.walk(
-        child -> {
-          if (!isHidden(child)) {
-            visitor.accept(child);
-          }
-          return false;
-        });
+    parent.walk(child -> {
+      if (!isHidden(child)) {
+        visitor.accept(child);
+      }
+      return false;
+    });
   }
 
   /// {@return the type and the name in the path of a named actor} A path contains some characters

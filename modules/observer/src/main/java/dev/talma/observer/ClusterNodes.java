@@ -134,17 +134,14 @@ final class ClusterNodes implements ObservedNodes {
     }
     List<Lease> leases = new ArrayList<>();
     List<Move> moves = new ArrayList<>();
-    view.ifPresent(
-        present -> {
-          new TreeMap<>(present.leases())
-              .forEach(
-                  (name, holder) ->
-                      leases.add(new Lease(name, holder.node().name(), holder.token())));
-          present
-              .moves()
-              .forEach(
-                  move -> moves.add(new Move(move.from().name(), move.to().name(), move.share())));
-        });
+    view.ifPresent(present -> {
+      new TreeMap<>(present.leases())
+          .forEach(
+              (name, holder) -> leases.add(new Lease(name, holder.node().name(), holder.token())));
+      present
+          .moves()
+          .forEach(move -> moves.add(new Move(move.from().name(), move.to().name(), move.share())));
+    });
     return Optional.of(
         new Neighbours(
             cluster.name(),

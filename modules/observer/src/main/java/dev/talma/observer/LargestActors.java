@@ -43,19 +43,18 @@ final class LargestActors {
 
   void add(LiveActor actor) {
     Ranking<Found> largest = Objects.requireNonNull(ranking);
-    actor.sizes(
-        (field, size, collection) -> {
-          if (largest.admits(size)) {
-            // One map that a thousand handlers share must not fill the table.
-            largest
-                .unsorted()
-                .filter(it -> it.collection == collection)
-                .findAny()
-                .ifPresentOrElse(
-                    known -> known.isShared |= !known.actor.equals(actor),
-                    () -> largest.offer(size, () -> new Found(actor, field, size, collection)));
-          }
-        });
+    actor.sizes((field, size, collection) -> {
+      if (largest.admits(size)) {
+        // One map that a thousand handlers share must not fill the table.
+        largest
+            .unsorted()
+            .filter(it -> it.collection == collection)
+            .findAny()
+            .ifPresentOrElse(
+                known -> known.isShared |= !known.actor.equals(actor),
+                () -> largest.offer(size, () -> new Found(actor, field, size, collection)));
+      }
+    });
   }
 
   List<ActorTables.Large> endLook(long nanos) {

@@ -182,13 +182,9 @@ record StoreReader(ActorSystem system) {
         Math.max(0, -until(work.time())),
         work.trace(),
         ParkedSignal.in(work.message())
-            .map(
-                it ->
-                    new ParkedSignal(
-                        it.messageClass(),
-                        it.id(),
-                        SafeToString.cut(it.json(), LONG),
-                        it.isUnread())));
+            .map(it ->
+                new ParkedSignal(
+                    it.messageClass(), it.id(), SafeToString.cut(it.json(), LONG), it.isUnread())));
   }
 
   Reply entries(Question.StoredActors ask) {
@@ -210,13 +206,12 @@ record StoreReader(ActorSystem system) {
   private List<Entry> entries(List<StoreAdmin.Row> rows, Optional<PositionFilter> filter) {
     Map<ActorId, List<Position>> positions = new Positions(admin()).of(rows);
     return rows.stream()
-        .map(
-            row ->
-                entry(
-                    row,
-                    positions.getOrDefault(row.actor(), List.of()).stream()
-                        .filter(each -> filter.map(it -> it.matches(each)).orElse(true))
-                        .findFirst()))
+        .map(row ->
+            entry(
+                row,
+                positions.getOrDefault(row.actor(), List.of()).stream()
+                    .filter(each -> filter.map(it -> it.matches(each)).orElse(true))
+                    .findFirst()))
         .toList();
   }
 
@@ -287,13 +282,12 @@ record StoreReader(ActorSystem system) {
   Reply parkedIds(Question.ParkedIds ask) {
     return new Reply.ParkedIds(
         admin().parkedAfter(ask.after(), MOST_ROWS).stream()
-            .map(
-                it ->
-                    new ParkedId(
-                        it.id(),
-                        it.owner().type(),
-                        it.receiver().type(),
-                        it.status() == StoredFailure.Status.PARTLY_DONE))
+            .map(it ->
+                new ParkedId(
+                    it.id(),
+                    it.owner().type(),
+                    it.receiver().type(),
+                    it.status() == StoredFailure.Status.PARTLY_DONE))
             .toList());
   }
 
@@ -365,11 +359,10 @@ record StoreReader(ActorSystem system) {
         Optional.empty(),
         store
             .admin()
-            .map(
-                admin ->
-                    StoredMaps.names(admin, actor).stream()
-                        .map(map -> firstRows(admin, actor, map))
-                        .toList()));
+            .map(admin ->
+                StoredMaps.names(admin, actor).stream()
+                    .map(map -> firstRows(admin, actor, map))
+                    .toList()));
   }
 
   private static Reply.FirstRows firstRows(StoreAdmin admin, ActorId actor, String map) {

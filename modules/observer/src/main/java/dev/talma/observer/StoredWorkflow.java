@@ -35,9 +35,8 @@ record StoredWorkflow(
     static Optional<Status> of(String state) {
       WorkflowJson json = WorkflowJson.of(state);
       return json.phase()
-          .map(
-              phase ->
-                  new Status(phase, json.detail().orElse(""), json.until(), json.isCancelled()));
+          .map(phase ->
+              new Status(phase, json.detail().orElse(""), json.until(), json.isCancelled()));
     }
 
     /// {@return whether the workflow has not ended}

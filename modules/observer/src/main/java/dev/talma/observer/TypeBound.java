@@ -8,10 +8,8 @@ import java.util.List;
 record TypeBound(String actorType, String reason, long limit, int running, int waiting) {
   static List<TypeBound> in(ActorSystem system) {
     return Bound.in(system).stream()
-        .map(
-            it ->
-                new TypeBound(
-                    it.type(), it.reason().words(), it.limit(), it.running(), it.waiting()))
+        .map(it ->
+            new TypeBound(it.type(), it.reason().words(), it.limit(), it.running(), it.waiting()))
         .toList();
   }
 }

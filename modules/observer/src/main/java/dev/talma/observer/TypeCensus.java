@@ -76,27 +76,24 @@ final class TypeCensus {
     Optional<Sample> first = Optional.ofNullable(samples.peekFirst());
     samples.add(new Sample(nanos, messages));
     List<ActorTables.OfType> rows = new ArrayList<>();
-    messages.forEach(
-        (type, total) -> {
-          boolean isCounted =
-              reported.size() < MessageCounts.MAX_TYPES || reported.containsKey(type);
-          Optional<Double> rate =
-              first
-                  .filter(it -> isCounted && nanos > it.nanos)
-                  .map(
-                      it ->
-                          (double) Math.max(0, total - it.messages.getOrDefault(type, 0L))
-                              * 1e9
-                              / (double) (nanos - it.nanos));
-          Count count = counts.get(type);
-          if (count != null) {
-            Map<String, Integer> handlers = new HashMap<>();
-            count.handlers.forEach((name, actors) -> handlers.put(name, actors[0]));
-            rows.add(new ActorTables.OfType(type, count.actors, handlers, rate));
-          } else if (!hasMore && rate.orElse(0.0) > 0 && Rates.isShown(type)) {
-            rows.add(new ActorTables.OfType(type, 0, Map.of(), rate));
-          }
-        });
+    messages.forEach((type, total) -> {
+      boolean isCounted = reported.size() < MessageCounts.MAX_TYPES || reported.containsKey(type);
+      Optional<Double> rate =
+          first
+              .filter(it -> isCounted && nanos > it.nanos)
+              .map(it ->
+                  (double) Math.max(0, total - it.messages.getOrDefault(type, 0L))
+                      * 1e9
+                      / (double) (nanos - it.nanos));
+      Count count = counts.get(type);
+      if (count != null) {
+        Map<String, Integer> handlers = new HashMap<>();
+        count.handlers.forEach((name, actors) -> handlers.put(name, actors[0]));
+        rows.add(new ActorTables.OfType(type, count.actors, handlers, rate));
+      } else if (!hasMore && rate.orElse(0.0) > 0 && Rates.isShown(type)) {
+        rows.add(new ActorTables.OfType(type, 0, Map.of(), rate));
+      }
+    });
     rows.sort(
         Comparator.comparingInt(ActorTables.OfType::actors)
             .reversed()

@@ -113,14 +113,13 @@ record WorkflowReader(ActorSystem system) {
     return new StoredWorkflow(
         whole.status(),
         whole.timeline().stream()
-            .map(
-                it ->
-                    new StoredWorkflow.Event(
-                        it.number(),
-                        it.kind(),
-                        it.name(),
-                        it.outcome(),
-                        SafeToString.cut(it.value(), SHORT)))
+            .map(it ->
+                new StoredWorkflow.Event(
+                    it.number(),
+                    it.kind(),
+                    it.name(),
+                    it.outcome(),
+                    SafeToString.cut(it.value(), SHORT)))
             .toList(),
         whole.hasMore(),
         whole.result().map(result -> SafeToString.cut(result, LONG)));

@@ -53,11 +53,10 @@ class BrowserTest {
 
   /// Answers a request only after the other actor has answered one.
   private static Actor<Work> asking(String other) {
-    return Actor.handler(
-        () ->
-            (work, ctx) ->
-                ctx.reply(
-                    work, ctx.system().actor(other.equals("left") ? LEFT : RIGHT, "x").ask(work)));
+    return Actor.handler(() ->
+        (work, ctx) ->
+            ctx.reply(
+                work, ctx.system().actor(other.equals("left") ? LEFT : RIGHT, "x").ask(work)));
   }
 
   @Test

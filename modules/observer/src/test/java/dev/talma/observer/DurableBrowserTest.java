@@ -106,13 +106,12 @@ class DurableBrowserTest extends OperatorDesk {
   }
 
   private Cluster join(String name, PGSimpleDataSource database) {
-    return Cluster.join(
-        c ->
-            c.withNode(name)
-                .withPostgres(database)
-                .withTiming(Timing.lan())
-                .withTypes(payments, trips.actors())
-                .withSystem(s -> s.withStore(Stores.postgres(database))));
+    return Cluster.join(c ->
+        c.withNode(name)
+            .withPostgres(database)
+            .withTiming(Timing.lan())
+            .withTypes(payments, trips.actors())
+            .withSystem(s -> s.withStore(Stores.postgres(database))));
   }
 
   @Test

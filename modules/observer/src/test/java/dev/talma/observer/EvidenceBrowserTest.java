@@ -34,11 +34,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class EvidenceBrowserTest extends OperatorDesk {
   private static final Actor<String> CRASHING =
-      Actor.<String>handler(
-              () ->
-                  (text, _) -> {
-                    throw new IllegalStateException(text);
-                  })
+      Actor.<String>handler(() ->
+              (text, _) -> {
+                throw new IllegalStateException(text);
+              })
           .supervised(Supervision.resume());
 
   private final ActorSystem shop = ActorSystem.create("shop");

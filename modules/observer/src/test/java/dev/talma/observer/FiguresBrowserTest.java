@@ -37,11 +37,10 @@ class FiguresBrowserTest extends OperatorDesk {
   private static final Actor<String> IDLE = Actor.handler(() -> (_, _) -> {});
 
   private static final Actor<String> CRASHING =
-      Actor.<String>handler(
-              () ->
-                  (text, _) -> {
-                    throw new IllegalStateException(text);
-                  })
+      Actor.<String>handler(() ->
+              (text, _) -> {
+                throw new IllegalStateException(text);
+              })
           .supervised(Supervision.resume());
 
   private final WorkflowType<String, String> orders =
@@ -183,13 +182,12 @@ class FiguresBrowserTest extends OperatorDesk {
               "#actors?search=cart", "It is unknown which actors run",
               "#failures", "Unknown.",
               "#workflows", "Unknown, because no node with a store answers")
-          .forEach(
-              (view, words) -> {
-                go(view);
-                shows("main", words);
-                String page = text(browser, "main");
-                assertFalse(page.matches("(?s).*(\\b0 |No message|No actor).*"), page);
-              });
+          .forEach((view, words) -> {
+            go(view);
+            shows("main", words);
+            String page = text(browser, "main");
+            assertFalse(page.matches("(?s).*(\\b0 |No message|No actor).*"), page);
+          });
     }
   }
 

@@ -56,15 +56,14 @@ class NewestFirstTest {
     try (Statement sql = connection.createStatement()) {
       sql.execute(
           all.stream()
-              .map(
-                  it ->
-                      "('%s', '%s', 1, 1, '%s', '%s', '%s')"
-                          .formatted(
-                              it.actor().type(),
-                              it.actor().name(),
-                              it.changed().orElseThrow(),
-                              it.label().orElseThrow(),
-                              it.state().orElseThrow()))
+              .map(it ->
+                  "('%s', '%s', 1, 1, '%s', '%s', '%s')"
+                      .formatted(
+                          it.actor().type(),
+                          it.actor().name(),
+                          it.changed().orElseThrow(),
+                          it.label().orElseThrow(),
+                          it.state().orElseThrow()))
               .collect(
                   Collectors.joining(
                       ",",

@@ -61,16 +61,15 @@ class ObserverAgentTest {
           "slow",
           Object.class,
           () ->
-              Actor.handler(
-                  () ->
-                      (message, ctx) -> {
-                        if (message instanceof Runnable reply) {
-                          reply.run();
-                          return;
-                        }
-                        ReplyTo<Integer> asker = ctx.deferReply((Wait) message);
-                        var _ = ctx.schedule((Runnable) () -> asker.reply(1), SECOND);
-                      }));
+              Actor.handler(() ->
+                  (message, ctx) -> {
+                    if (message instanceof Runnable reply) {
+                      reply.run();
+                      return;
+                    }
+                    ReplyTo<Integer> asker = ctx.deferReply((Wait) message);
+                    var _ = ctx.schedule((Runnable) () -> asker.reply(1), SECOND);
+                  }));
 
   record Wait() implements Request<Object, Integer> {}
 
@@ -190,11 +189,10 @@ class ObserverAgentTest {
     ActorRef<Text> broken =
         system.spawn(
             "broken",
-            Actor.<Text>handler(
-                () ->
-                    (text, _) -> {
-                      throw new IllegalStateException(text.text());
-                    }));
+            Actor.<Text>handler(() ->
+                (text, _) -> {
+                  throw new IllegalStateException(text.text());
+                }));
     ActorRef<Text> before =
         system.spawn("before", Actor.<Text>handler(() -> (text, _) -> broken.send(text)));
     Pulse _ = pulse(); // from now on, the agent listens
@@ -220,11 +218,10 @@ class ObserverAgentTest {
     agent.stop();
     system.awaitStopped(agent);
     Actor<Text> broken =
-        Actor.handler(
-            () ->
-                (text, _) -> {
-                  throw new IllegalStateException(text.text());
-                });
+        Actor.handler(() ->
+            (text, _) -> {
+              throw new IllegalStateException(text.text());
+            });
     system.spawn("broken", broken).send(new Text("early"));
     system.settle();
     ActorRef<Question> later = system.spawn(Agent.OWN, Agent.create());
@@ -258,12 +255,11 @@ class ObserverAgentTest {
   void treeIsReadInParts() {
     system.spawn(
         "parent",
-        Actor.parent(
-            ctx -> {
-              for (int i = 0; i < 5; i++) {
-                ctx.spawn("child-" + i, Actor.<Text>handler(() -> (_, _) -> {}));
-              }
-            }));
+        Actor.parent(ctx -> {
+          for (int i = 0; i < 5; i++) {
+            ctx.spawn("child-" + i, Actor.<Text>handler(() -> (_, _) -> {}));
+          }
+        }));
     system.settle();
     Rows top = ask(Rows.class, new Question.Children("/", 0, 10));
     assertEquals(List.of("/parent"), top.rows().stream().map(Row::path).toList());
@@ -285,12 +281,11 @@ class ObserverAgentTest {
     ActorRef<Text> actor =
         system.spawn(
             "actor",
-            Actor.<Text>handler(
-                () ->
-                    (text, ctx) -> {
-                      ctx.timers().start("reminder", text, AGES);
-                      gate.pass();
-                    }));
+            Actor.<Text>handler(() ->
+                (text, ctx) -> {
+                  ctx.timers().start("reminder", text, AGES);
+                  gate.pass();
+                }));
     actor.send(new Text("first"));
     actor.send(new Text("second"));
     gate.awaitArrival();
@@ -334,12 +329,11 @@ class ObserverAgentTest {
     system
         .spawn("mute", Actor.<Mute>handler(() -> (mute, _) -> mute.end.await()))
         .send(new Mute(end));
-    Await.untilPasses(
-        () -> {
-          Details details = ask(Details.class, new Question.Details("/mute"));
-          assertEquals(Mute.class.getName() + " (its toString does not return)", details.message());
-          assertTrue(details.stack().stream().anyMatch(line -> line.contains("ObserverAgentTest")));
-        });
+    Await.untilPasses(() -> {
+      Details details = ask(Details.class, new Question.Details("/mute"));
+      assertEquals(Mute.class.getName() + " (its toString does not return)", details.message());
+      assertTrue(details.stack().stream().anyMatch(line -> line.contains("ObserverAgentTest")));
+    });
     end.countDown();
   }
 

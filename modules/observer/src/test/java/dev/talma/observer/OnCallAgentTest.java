@@ -136,13 +136,12 @@ class OnCallAgentTest {
     system.spawn("idle", IDLE);
     assertEquals(Optional.empty(), tablesAfter(SECOND).busiest());
     ActorTables _ = tablesAfter(SECOND);
-    Await.untilPasses(
-        () ->
-            assertEquals(
-                List.of("/hot 0.0", "/connection 10.0"),
-                tablesAfter(SECOND).busiest().orElseThrow().stream()
-                    .map(it -> it.path() + " " + it.rate())
-                    .toList()));
+    Await.untilPasses(() ->
+        assertEquals(
+            List.of("/hot 0.0", "/connection 10.0"),
+            tablesAfter(SECOND).busiest().orElseThrow().stream()
+                .map(it -> it.path() + " " + it.rate())
+                .toList()));
   }
 
   @Test

@@ -171,7 +171,11 @@ class OnCallBrowserTest extends OperatorDesk {
     shows("dialog:modal", "This changes up to 2 workflows.");
     orders.on(shop, "A-2").abandon();
     start("A-3", "charge", Phase.STUCK);
-    shows("dialog:modal", "This changes up to 1 workflow.", "since this dialog opened: 1.", "Cancel 1");
+    shows(
+        "dialog:modal",
+        "This changes up to 1 workflow.",
+        "since this dialog opened: 1.",
+        "Cancel 1");
 
     browser.executeScript(
         """
@@ -205,7 +209,8 @@ class OnCallBrowserTest extends OperatorDesk {
 
     browser.executeScript("location.hash = '#workflows?name=&phase=STUCK'");
     fill("//button[.='Cancel 1']");
-    shows("dialog:modal", "for all stuck workflows of all types?", "This changes up to 1 workflow.");
+    shows(
+        "dialog:modal", "for all stuck workflows of all types?", "This changes up to 1 workflow.");
     start("A-2", "charge", Phase.STUCK);
     confirm();
     shows(".notice", "1 done, 0 not done.");

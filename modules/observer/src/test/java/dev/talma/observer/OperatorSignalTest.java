@@ -188,11 +188,10 @@ class OperatorSignalTest {
               "Its parts are: Approved, Declined",
               "{'verdict':'REJECT','decision':{'type':'Declined','why':7}}",
               "the value has to be a value of type String")
-          .forEach(
-              (json, end) -> {
-                String answer = send(bank, "id", "Judged", json.replace('\'', '"'));
-                assertTrue(answer.lines().toList().get(1).endsWith(end), answer);
-              });
+          .forEach((json, end) -> {
+            String answer = send(bank, "id", "Judged", json.replace('\'', '"'));
+            assertTrue(answer.lines().toList().get(1).endsWith(end), answer);
+          });
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.observer;
 
-import dev.talma.workflow.Limit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import dev.talma.durable.StoreAdmin;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
@@ -53,7 +53,10 @@ class TrueReportsTest {
   private final ActorSystem shop =
       ActorSystem.create(
           "shop",
-          s -> s.withStore(new MemoryStore()).withTimeSource(time).withTypes(orders.actors(), DAILY.actors()));
+          s ->
+              s.withStore(new MemoryStore())
+                  .withTimeSource(time)
+                  .withTypes(orders.actors(), DAILY.actors()));
   private final StoreAdmin store = shop.settings().store().orElseThrow().admin().orElseThrow();
 
   private String order(String kind, Workflow flow) {
@@ -68,7 +71,8 @@ class TrueReportsTest {
       case "step" -> flow.run("store", _ -> store(), Retry.upTo(1).thenWaitForHelp());
       case "outage" -> flow.run("store", Retry.upTo(1), _ -> store());
       case "limit" -> flow.run("store", _ -> store(), StepOptions.limit(DAILY));
-      case "parallel limit" -> flow.async("store", String.class, _ -> store(), StepOptions.limit(DAILY)).get();
+      case "parallel limit" ->
+          flow.async("store", String.class, _ -> store(), StepOptions.limit(DAILY)).get();
       case "changed" -> {
         flow.run(isBroken ? "old" : "new", _ -> {});
         throw new IllegalStateException("coupon is null");
@@ -80,10 +84,9 @@ class TrueReportsTest {
         flow.run(
             "charge",
             _ -> {},
-            StepOptions.undo(
-                (_, _) -> {
-                  throw new WorkflowFailedException("no refund");
-                }));
+            StepOptions.undo((_, _) -> {
+              throw new WorkflowFailedException("no refund");
+            }));
         flow.sleep("rest", Duration.ofDays(1));
       }
     }
@@ -119,10 +122,8 @@ class TrueReportsTest {
   }
 
   private void awaitAttempt(String name) {
-    Await.untilPasses(
-        () ->
-            assertEquals(
-                List.of(name), LiveStep.running(shop).stream().map(LiveStep::name).toList()));
+    Await.untilPasses(() ->
+        assertEquals(List.of(name), LiveStep.running(shop).stream().map(LiveStep::name).toList()));
   }
 
   private void repair() {

@@ -32,13 +32,12 @@ class WorkflowFilterTest {
     return IntStream.range(1_000_000, 2_000_000)
         .filter(i -> ("n" + i).compareTo(after) > 0)
         .limit(limit)
-        .mapToObj(
-            i ->
-                new StoreAdmin.Row(
-                    new ActorId("order", "n" + i),
-                    Optional.of("DONE"),
-                    Optional.empty(),
-                    Optional.of(Instant.ofEpochSecond(i))))
+        .mapToObj(i ->
+            new StoreAdmin.Row(
+                new ActorId("order", "n" + i),
+                Optional.of("DONE"),
+                Optional.empty(),
+                Optional.of(Instant.ofEpochSecond(i))))
         .toList();
   }
 

@@ -224,12 +224,11 @@ class ContextTraceTest {
   @Test
   void traceAndBaggageCrossNodes() {
     Map<String, String> fields =
-        inWeb(
-            () -> {
-              try (Scope _ = Baggage.builder().put("customer", "gold").build().makeCurrent()) {
-                return tracing.current().fields();
-              }
-            });
+        inWeb(() -> {
+          try (Scope _ = Baggage.builder().put("customer", "gold").build().makeCurrent()) {
+            return tracing.current().fields();
+          }
+        });
     assertEquals(Set.of("traceparent", "baggage"), fields.keySet());
 
     var work = tracing.read(fields).handle("cart", cart, new Cart.Add("hat"));

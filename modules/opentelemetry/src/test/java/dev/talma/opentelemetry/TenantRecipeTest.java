@@ -64,11 +64,8 @@ class TenantRecipeTest {
         test ->
             test.withVirtualTime()
                 .withPatience(PATIENCE)
-                .withSystem(
-                    s ->
-                        s.withStore(store)
-                            .withTypes(type)
-                            .withTracing(TalmaTracing.of(telemetry))));
+                .withSystem(s ->
+                    s.withStore(store).withTypes(type).withTracing(TalmaTracing.of(telemetry))));
   }
 
   @Test

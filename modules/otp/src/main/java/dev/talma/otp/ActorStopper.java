@@ -34,10 +34,8 @@ final class ActorStopper {
   ///
   /// @return whether the actor has ended
   static boolean refuseInside(ActorRef<?> actor) {
-    AskWithoutDeadline.refuseItself(
-        () ->
-            SystemMessages.ask(
-                actor, ServerMessage.AwaitStart.INSTANCE, AskWithoutDeadline.NO_TIME));
+    AskWithoutDeadline.refuseItself(() ->
+        SystemMessages.ask(actor, ServerMessage.AwaitStart.INSTANCE, AskWithoutDeadline.NO_TIME));
     try {
       return ActorEnds.await(actor, Duration.ZERO);
     } catch (InterruptedException e) {

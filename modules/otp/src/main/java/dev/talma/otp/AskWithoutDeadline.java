@@ -53,14 +53,13 @@ final class AskWithoutDeadline {
     Thread asker =
         Thread.ofVirtual()
             .name("talma-ask")
-            .start(
-                () -> {
-                  try {
-                    outcome.complete(ask.call());
-                  } catch (Throwable t) {
-                    outcome.completeExceptionally(t);
-                  }
-                });
+            .start(() -> {
+              try {
+                outcome.complete(ask.call());
+              } catch (Throwable t) {
+                outcome.completeExceptionally(t);
+              }
+            });
     try {
       for (long millis = 10; ; millis = Math.min(2 * millis, 1_000)) {
         try {

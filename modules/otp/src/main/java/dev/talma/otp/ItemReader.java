@@ -44,15 +44,14 @@ final class ItemReader<T> {
     reader =
         Thread.ofVirtual()
             .name("talma-items")
-            .start(
-                () -> {
-                  try {
-                    next.complete(read(source));
-                  } catch (Throwable failure) {
-                    next.completeExceptionally(failure);
-                  }
-                  onAnswer.run();
-                });
+            .start(() -> {
+              try {
+                next.complete(read(source));
+              } catch (Throwable failure) {
+                next.completeExceptionally(failure);
+              }
+              onAnswer.run();
+            });
     boolean _ = reader.join(Duration.ofNanos(nanos));
   }
 

@@ -10,11 +10,10 @@ final class Mutex {
 
   void run(Runnable action) {
     boolean _ =
-        get(
-            () -> {
-              action.run();
-              return true;
-            });
+        get(() -> {
+          action.run();
+          return true;
+        });
   }
 
   <T extends @Nullable Object> T get(Supplier<T> action) {

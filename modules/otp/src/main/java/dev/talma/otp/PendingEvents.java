@@ -129,11 +129,10 @@ final class PendingEvents<M> {
   void retryPostponed() {
     for (Object event : postponed) { // a rollback runs its undos in reverse
       if (!(event instanceof PostponedMessage)) {
-        ctx.onRollback(
-            () -> {
-              inserted.removeIf(it -> it == event);
-              postponed.addFirst(event);
-            });
+        ctx.onRollback(() -> {
+          inserted.removeIf(it -> it == event);
+          postponed.addFirst(event);
+        });
       }
     }
     postponed.reversed().forEach(inserted::addFirst);

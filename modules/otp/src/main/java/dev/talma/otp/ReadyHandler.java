@@ -13,14 +13,13 @@ record ReadyHandler<M>(Handler<M> inner, Start.Report report)
   @Override
   public void init(Context<M> context) throws Exception {
     BehaviourContext<M> ctx = BehaviourContext.of(context);
-    ctx.onSystemMessage(
-        message -> {
-          if (message instanceof ServerMessage.AwaitStart request) {
-            ctx.replySystem(request, true);
-            return true;
-          }
-          return false;
-        });
+    ctx.onSystemMessage(message -> {
+      if (message instanceof ServerMessage.AwaitStart request) {
+        ctx.replySystem(request, true);
+        return true;
+      }
+      return false;
+    });
     Object _ =
         report.runInit(
             ctx,

@@ -137,20 +137,19 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   /// Called when the registry's actor starts or restarts. {@return the registrations and locks of
   /// the registry}
   final RegistryTable<K, M> begin(ActorRef<RegistryMessage> server, ActorSystem home) {
-    return mutex.get(
-        () -> {
-          RegistryTable<K, M> former = table;
-          if (former != null && former.server.equals(server)) {
-            return former;
-          }
-          if (former != null && !former.server.isEnding()) {
-            throw new IllegalStateException(this + " already runs, as " + former.server);
-          }
-          system = home;
-          RegistryTable<K, M> empty = new RegistryTable<>(server, listeners);
-          table = empty;
-          return empty;
-        });
+    return mutex.get(() -> {
+      RegistryTable<K, M> former = table;
+      if (former != null && former.server.equals(server)) {
+        return former;
+      }
+      if (former != null && !former.server.isEnding()) {
+        throw new IllegalStateException(this + " already runs, as " + former.server);
+      }
+      system = home;
+      RegistryTable<K, M> empty = new RegistryTable<>(server, listeners);
+      table = empty;
+      return empty;
+    });
   }
 
   // --- registering

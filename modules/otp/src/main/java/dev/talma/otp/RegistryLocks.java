@@ -86,10 +86,8 @@ final class RegistryLocks {
   }
 
   private static void monitor(Claim claim, Context<RegistryMessage> ctx) {
-    claim.owner.ifPresent(
-        owner ->
-            claim.monitor =
-                ctx.monitor(owner, _ -> new RegistryMessage.LockOwnerEnded(claim.lock)));
+    claim.owner.ifPresent(owner ->
+        claim.monitor = ctx.monitor(owner, _ -> new RegistryMessage.LockOwnerEnded(claim.lock)));
   }
 
   /// Called when the lock was closed, when the actor that has the lock has ended, or when the

@@ -69,17 +69,16 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
     ActorRef<M> actor = resolveLiving(member);
     RegistryTable<K, M> current = requireRunning(member);
     ActorRef<M> holder =
-        mutex.get(
-            () -> {
-              if (current.renew(place, actor, value)) {
-                return null;
-              }
-              ActorRef<M> other = holder(current, place);
-              if (other == null) {
-                current.add(place, actor, value);
-              }
-              return other;
-            });
+        mutex.get(() -> {
+          if (current.renew(place, actor, value)) {
+            return null;
+          }
+          ActorRef<M> other = holder(current, place);
+          if (other == null) {
+            current.add(place, actor, value);
+          }
+          return other;
+        });
     if (holder == null) {
       requireLiving(current, actor);
     }
@@ -149,14 +148,13 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
       throw new NotRegisteredException(
           notRunning() + "; nothing was started for " + SafeToString.of(key.key()));
     }
-    mutex.run(
-        () -> {
-          ActorRef<M> holder = holder(current, key);
-          if (holder != null) {
-            throw taken(key.key(), holder);
-          }
-          current.reserved.add(key);
-        });
+    mutex.run(() -> {
+      ActorRef<M> holder = holder(current, key);
+      if (holder != null) {
+        throw taken(key.key(), holder);
+      }
+      current.reserved.add(key);
+    });
     return current;
   }
 

@@ -78,10 +78,9 @@ class ActorStopperTest extends SupervisorFixture {
     var refused = new CompletableFuture<Throwable>();
     ref(sup, "a")
         .send(
-            new Command.Run(
-                _ ->
-                    refused.complete(
-                        assertThrows(IllegalStateException.class, () -> GenServer.stop(sup)))));
+            new Command.Run(_ ->
+                refused.complete(
+                    assertThrows(IllegalStateException.class, () -> GenServer.stop(sup)))));
     assertTrue(refused.join().getMessage().contains("/sup"), refused.join().getMessage());
     system.settle();
     assertStates(sup, "a running");
@@ -92,11 +91,10 @@ class ActorStopperTest extends SupervisorFixture {
   void taskCannotStopItsSupervisorAndMoreTasksCanStart() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Task<String> task =
-        tasks.asyncNolink(
-            () -> {
-              assertThrows(IllegalStateException.class, () -> tasks.stop());
-              return "refused";
-            });
+        tasks.asyncNolink(() -> {
+          assertThrows(IllegalStateException.class, () -> tasks.stop());
+          return "refused";
+        });
     assertEquals("refused", task.join());
     assertEquals(2, tasks.asyncNolink(() -> 2).join());
   }
@@ -108,11 +106,10 @@ class ActorStopperTest extends SupervisorFixture {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a", kind)));
     ActorRef<Command> child = ref(sup, "a");
     child.send(
-        new Command.Run(
-            _ -> {
-              Supervisor.terminateChild(sup, "a");
-              log("goes on");
-            }));
+        new Command.Run(_ -> {
+          Supervisor.terminateChild(sup, "a");
+          log("goes on");
+        }));
     awaitEnd(child);
     expectLog("+a", "goes on", "-a");
     assertStates(sup, "a stopped");
@@ -162,13 +159,11 @@ class ActorStopperTest extends SupervisorFixture {
     ActorRef<Command> child = ref(sup, "a");
     var gate = system.gate("the stop begins");
     child.send(
-        new Command.Run(
-            _ -> {
-              gate.pass();
-              assertThrows(
-                  IllegalStateException.class, () -> Supervisor.startChild(sup, child("b")));
-              log("refused");
-            }));
+        new Command.Run(_ -> {
+          gate.pass();
+          assertThrows(IllegalStateException.class, () -> Supervisor.startChild(sup, child("b")));
+          log("refused");
+        }));
     gate.awaitArrival();
     Thread other = Thread.startVirtualThread(() -> Supervisor.terminateChild(sup, "a"));
     awaitStopping(child);

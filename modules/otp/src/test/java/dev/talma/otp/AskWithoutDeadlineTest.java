@@ -28,22 +28,21 @@ class AskWithoutDeadlineTest extends SupervisorFixture {
     Gate withdrawn = system.gate("the request is withdrawn");
     var never = new CompletableFuture<String>();
     Thread caller =
-        Thread.startVirtualThread(
-            () ->
-                assertThrows(
-                    AskInterruptedException.class,
-                    () ->
-                        AskWithoutDeadline.elsewhere(
-                            target,
-                            () -> {
-                              asked.pass();
-                              try {
-                                return never.get();
-                              } catch (InterruptedException e) {
-                                withdrawn.pass();
-                                throw e;
-                              }
-                            })));
+        Thread.startVirtualThread(() ->
+            assertThrows(
+                AskInterruptedException.class,
+                () ->
+                    AskWithoutDeadline.elsewhere(
+                        target,
+                        () -> {
+                          asked.pass();
+                          try {
+                            return never.get();
+                          } catch (InterruptedException e) {
+                            withdrawn.pass();
+                            throw e;
+                          }
+                        })));
     asked.awaitArrival();
     asked.open();
     caller.interrupt();

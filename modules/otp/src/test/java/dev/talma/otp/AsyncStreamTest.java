@@ -74,19 +74,18 @@ class AsyncStreamTest {
   void itemThatTakesTooLongIsCancelledAndFails() {
     Gate gate = system.gate("slow");
     CompletableFuture<List<TaskResult<Integer>>> all =
-        CompletableFuture.supplyAsync(
-            () ->
-                Task.asyncStream(
-                        system,
-                        List.of(1, 2, 3),
-                        ParallelOptions.limit(1).withTimeout(SECOND),
-                        n -> {
-                          if (n == 2) {
-                            gate.pass();
-                          }
-                          return n;
-                        })
-                    .toList());
+        CompletableFuture.supplyAsync(() ->
+            Task.asyncStream(
+                    system,
+                    List.of(1, 2, 3),
+                    ParallelOptions.limit(1).withTimeout(SECOND),
+                    n -> {
+                      if (n == 2) {
+                        gate.pass();
+                      }
+                      return n;
+                    })
+                .toList());
     gate.awaitArrival();
     system.advance(SECOND);
     assertEquals(success(1), all.join().get(0));
@@ -100,16 +99,15 @@ class AsyncStreamTest {
   void parallelMapFailsWhenAnItemTakesTooLong() {
     Gate gate = system.gate("slow");
     CompletableFuture<List<Integer>> all =
-        CompletableFuture.supplyAsync(
-            () ->
-                Task.parallelMap(
-                    system,
-                    List.of(1),
-                    ParallelOptions.limit(1).withTimeout(SECOND),
-                    n -> {
-                      gate.pass();
-                      return n;
-                    }));
+        CompletableFuture.supplyAsync(() ->
+            Task.parallelMap(
+                system,
+                List.of(1),
+                ParallelOptions.limit(1).withTimeout(SECOND),
+                n -> {
+                  gate.pass();
+                  return n;
+                }));
     gate.awaitArrival();
     system.advance(SECOND);
     var failure = assertThrows(CompletionException.class, all::join).getCause();

@@ -69,21 +69,19 @@ class GenServerCallbackTest {
       }
       case "signal Down watched" -> {
         var probe = system.<Msg>probe("watched");
-        script.init(
-            s -> {
-              var _ = s.ctx().monitor(probe.ref());
-              return GenServer.ok("0");
-            });
+        script.init(s -> {
+          var _ = s.ctx().monitor(probe.ref());
+          return GenServer.ok("0");
+        });
         var server = start();
         probe.stop();
         yield server;
       }
       case "task done" -> {
-        script.init(
-            s -> {
-              var _ = s.startTask(() -> "done");
-              return GenServer.ok("0");
-            });
+        script.init(s -> {
+          var _ = s.startTask(() -> "done");
+          return GenServer.ok("0");
+        });
         yield start();
       }
       default -> throw new AssertionError(line);
@@ -210,13 +208,12 @@ class GenServerCallbackTest {
   void endsOfOtherActorsGoToHandleSignal() {
     var watched = system.<Msg>probe("watched");
     var linked = system.<Msg>probe("linked");
-    script.init(
-        s -> {
-          var _ = s.ctx().monitor(watched.ref());
-          s.ctx().trapExits();
-          s.ctx().link(linked.ref());
-          return GenServer.ok("0");
-        });
+    script.init(s -> {
+      var _ = s.ctx().monitor(watched.ref());
+      s.ctx().trapExits();
+      s.ctx().link(linked.ref());
+      return GenServer.ok("0");
+    });
     var server = start();
     watched.stop();
     system.settle();
@@ -238,21 +235,19 @@ class GenServerCallbackTest {
         "cast crash",
         (s, state) -> {
           tasks.add(
-              s.startTask(
-                  () -> {
-                    throw FAILURE;
-                  }));
+              s.startTask(() -> {
+                throw FAILURE;
+              }));
           return noReply(state);
         });
     script.on(
         "cast block",
         (s, state) -> {
           tasks.add(
-              s.startTask(
-                  () -> {
-                    gate.pass();
-                    return 1;
-                  }));
+              s.startTask(() -> {
+                gate.pass();
+                return 1;
+              }));
           return noReply(state);
         });
     var server = start();

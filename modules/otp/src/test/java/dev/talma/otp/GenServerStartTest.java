@@ -202,15 +202,14 @@ class GenServerStartTest {
     ActorRef<Msg> server =
         system.spawn(
             "server",
-            GenServer.<Msg>actor(
-                () -> {
-                  try {
-                    gate.pass();
-                  } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                  }
-                  return new ScriptedServer.Server(script);
-                }));
+            GenServer.<Msg>actor(() -> {
+              try {
+                gate.pass();
+              } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+              }
+              return new ScriptedServer.Server(script);
+            }));
     gate.awaitArrival();
     var probe = system.<String>probe("probe");
     probe.watch(server);
@@ -260,11 +259,10 @@ class GenServerStartTest {
   @Tag("GS-4")
   void handleContinueOfInitRunsFirstWhenMailboxIsFull() {
     var gate = system.gate("gate");
-    script.init(
-        s -> {
-          gate.pass();
-          return GenServer.ok("0", s.continueWith(say("on")));
-        });
+    script.init(s -> {
+      gate.pass();
+      return GenServer.ok("0", s.continueWith(say("on")));
+    });
     for (Overflow overflow : Overflow.values()) {
       script.log.clear();
       ActorRef<Msg> server = system.spawn(GenServer.actor(script.server()).bounded(1, overflow));
@@ -292,11 +290,10 @@ class GenServerStartTest {
   @Tag("GS-4")
   void waitingMessageIsNotHandledAfterStopInHandleContinue() {
     var gate = system.gate("gate");
-    script.init(
-        s -> {
-          gate.pass();
-          return GenServer.ok("0", s.continueWith(say("on")));
-        });
+    script.init(s -> {
+      gate.pass();
+      return GenServer.ok("0", s.continueWith(say("on")));
+    });
     script.on("continue on", (s, state) -> GenServer.stop(ExitReason.normal(), "1"));
     ActorRef<Msg> server = system.spawn("server", GenServer.actor(script.server()));
     gate.awaitArrival();

@@ -37,9 +37,8 @@ class GenStateMachineLifeTest {
   private final List<String> ends = Collections.synchronizedList(new ArrayList<>());
   private final ScriptedMachine script =
       new ScriptedMachine()
-          .terminate(
-              (reason, state, data) ->
-                  ends.add(reason.getClass().getSimpleName() + " " + state + " " + data));
+          .terminate((reason, state, data) ->
+              ends.add(reason.getClass().getSimpleName() + " " + state + " " + data));
 
   @AfterEach
   void close() {
@@ -66,10 +65,9 @@ class GenStateMachineLifeTest {
         GenStateMachine.tryStart(
             system, "m", script.init(m -> m.stopInit(ExitReason.shutdown("no"))).machine()));
     var failure = new IllegalStateException("on purpose");
-    script.init(
-        m -> {
-          throw failure;
-        });
+    script.init(m -> {
+      throw failure;
+    });
     assertEquals(
         new StartResult.Failed<>(ExitReason.crashed(failure)),
         GenStateMachine.tryStart(system, "m", script.machine()));
@@ -405,11 +403,10 @@ class GenStateMachineLifeTest {
   @Tag("SM-21")
   void endOfMonitoredActorIsAnEvent() {
     var probe = system.<Msg>probe("watched");
-    script.init(
-        m -> {
-          var _ = m.ctx().monitor(probe.ref());
-          return m.ok("A", 0);
-        });
+    script.init(m -> {
+      var _ = m.ctx().monitor(probe.ref());
+      return m.ok("A", 0);
+    });
     var machine = script.start(system);
     probe.stop();
     system.settle();

@@ -80,12 +80,11 @@ class MultiCallTest {
   /// {@return an actor that never replies}
   private ActorRef<Counter.Message> startSilent() {
     return system.spawn(
-        Actor.handler(
-            () ->
-                (message, ctx) -> {
-                  if (message instanceof Counter.Message.Get get) {
-                    var _ = ctx.deferReply(get);
-                  }
-                }));
+        Actor.handler(() ->
+            (message, ctx) -> {
+              if (message instanceof Counter.Message.Get get) {
+                var _ = ctx.deferReply(get);
+              }
+            }));
   }
 }

@@ -45,13 +45,12 @@ class RegistryEndTest {
 
   /// {@return an actor that crashes when it gets the request for its items}
   private static Actor<Cart> fragile() {
-    return Actor.handler(
-        () ->
-            (message, ctx) -> {
-              if (message instanceof Cart.Items) {
-                throw new IllegalStateException("on purpose");
-              }
-            });
+    return Actor.handler(() ->
+        (message, ctx) -> {
+          if (message instanceof Cart.Items) {
+            throw new IllegalStateException("on purpose");
+          }
+        });
   }
 
   @Test
@@ -99,11 +98,10 @@ class RegistryEndTest {
     Actor<Cart> parent =
         (mailbox, ctx) -> {
           ActorRef<Cart> _ =
-              ctx.spawn(
-                  (letters, _) -> {
-                    letters.forEach(_ -> {});
-                    gate.pass(); // the clean-up takes time
-                  });
+              ctx.spawn((letters, _) -> {
+                letters.forEach(_ -> {});
+                gate.pass(); // the clean-up takes time
+              });
           for (var _ : mailbox) {
             throw new IllegalStateException("on purpose");
           }

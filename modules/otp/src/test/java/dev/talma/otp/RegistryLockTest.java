@@ -93,11 +93,10 @@ class RegistryLockTest {
     assertEquals(List.of("anna"), checkedOut);
     RegistryLock lock = carts.lock("anna");
     CompletableFuture<Void> others =
-        CompletableFuture.runAsync(
-            () -> {
-              assertLocked("anna");
-              assertFree("berta");
-            });
+        CompletableFuture.runAsync(() -> {
+          assertLocked("anna");
+          assertFree("berta");
+        });
     others.join();
     lock.close();
     lock.close(); // has no effect
@@ -123,15 +122,14 @@ class RegistryLockTest {
     RegistryLock first = carts.lock("anna");
     ActorRef<Code> killed = worker("killed");
     Gate gate = system.gate("asks");
-    killed.send(
-        _ -> {
-          try {
-            gate.pass();
-          } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-          var _ = carts.lock("anna");
-        });
+    killed.send(_ -> {
+      try {
+        gate.pass();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+      var _ = carts.lock("anna");
+    });
     gate.awaitArrival();
     gate.open();
     killed.kill();
@@ -151,9 +149,8 @@ class RegistryLockTest {
     CompletableFuture<RegistryLock> locked = new CompletableFuture<>();
     CompletableFuture<Throwable> refused = new CompletableFuture<>();
     owner.send(_ -> locked.complete(carts.lock("berta")));
-    owner.send(
-        _ ->
-            refused.complete(assertThrows(IllegalStateException.class, () -> carts.lock("berta"))));
+    owner.send(_ ->
+        refused.complete(assertThrows(IllegalStateException.class, () -> carts.lock("berta"))));
     assertTrue(refused.join().getMessage().contains("berta"), refused.join().getMessage());
     locked.join().close();
   }
@@ -165,10 +162,9 @@ class RegistryLockTest {
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     Thread waiting =
         Thread.ofPlatform()
-            .start(
-                () ->
-                    failure.complete(
-                        assertThrows(AskInterruptedException.class, () -> carts.lock("anna"))));
+            .start(() ->
+                failure.complete(
+                    assertThrows(AskInterruptedException.class, () -> carts.lock("anna"))));
     waiting.interrupt();
     assertEquals(AskInterruptedException.class, failure.join().getClass());
     lock.close();

@@ -34,11 +34,10 @@ class RegistryStressTest {
   record Die() implements Request<Die, Boolean> {}
 
   private static Actor<Die> mortal() {
-    return Actor.handler(
-        () ->
-            (message, ctx) -> {
-              throw new IllegalStateException("on purpose");
-            });
+    return Actor.handler(() ->
+        (message, ctx) -> {
+          throw new IllegalStateException("on purpose");
+        });
   }
 
   @Test

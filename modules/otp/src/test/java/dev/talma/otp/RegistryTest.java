@@ -136,13 +136,12 @@ class RegistryTest {
       for (int i = 0; i < 8; i++) {
         ActorRef<Cart> mine = system.spawn(cart());
         threads.add(
-            Thread.startVirtualThread(
-                () -> {
-                  awaitQuietly(begin);
-                  if (names.tryRegister(key, mine).isEmpty()) {
-                    winners.add(mine);
-                  }
-                }));
+            Thread.startVirtualThread(() -> {
+              awaitQuietly(begin);
+              if (names.tryRegister(key, mine).isEmpty()) {
+                winners.add(mine);
+              }
+            }));
       }
       begin.countDown();
       for (Thread thread : threads) {
@@ -206,12 +205,11 @@ class RegistryTest {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       threads.add(
-          Thread.startVirtualThread(
-              () -> {
-                for (int j = 0; j < 100; j++) {
-                  int _ = names.updateValue("anna", holder, Integer.class, n -> n + 1);
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            for (int j = 0; j < 100; j++) {
+              int _ = names.updateValue("anna", holder, Integer.class, n -> n + 1);
+            }
+          }));
     }
     for (Thread thread : threads) {
       thread.join();
@@ -265,21 +263,20 @@ class RegistryTest {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       threads.add(
-          Thread.startVirtualThread(
-              () -> {
-                awaitQuietly(begin);
-                try {
-                  ActorRef<Cart> _ =
-                      names.start(
-                          "anna",
-                          () -> {
-                            started.incrementAndGet();
-                            return system.spawn(cart());
-                          });
-                } catch (AlreadyRegisteredException taken) {
-                  refused.incrementAndGet();
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            awaitQuietly(begin);
+            try {
+              ActorRef<Cart> _ =
+                  names.start(
+                      "anna",
+                      () -> {
+                        started.incrementAndGet();
+                        return system.spawn(cart());
+                      });
+            } catch (AlreadyRegisteredException taken) {
+              refused.incrementAndGet();
+            }
+          }));
     }
     begin.countDown();
     for (Thread thread : threads) {

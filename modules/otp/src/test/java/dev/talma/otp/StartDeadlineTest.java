@@ -74,13 +74,12 @@ class StartDeadlineTest extends SupervisorFixture {
     ActorRef<Ask> actor =
         system.spawn(
             "actor",
-            Actor.handler(
-                () ->
-                    (ask, ctx) -> {
-                      gate.pass();
-                      way.use.accept(new Scenery(ctx, sup, dynamic, session, tasks, child("late")));
-                      log("done");
-                    }));
+            Actor.handler(() ->
+                (ask, ctx) -> {
+                  gate.pass();
+                  way.use.accept(new Scenery(ctx, sup, dynamic, session, tasks, child("late")));
+                  log("done");
+                }));
     var answer = actor.askAsync(new Ask(), Duration.ofSeconds(1));
     gate.awaitArrival();
     system.advance(Duration.ofSeconds(2), actor);
@@ -95,11 +94,10 @@ class StartDeadlineTest extends SupervisorFixture {
     var sup = Supervisor.start(system, "sup", EMPTY);
     var wanted =
         child("a")
-            .withActor(
-                actor -> {
-                  assertThrows(AskException.class, () -> Supervisor.startChild(sup, child("b")));
-                  return actor;
-                });
+            .withActor(actor -> {
+              assertThrows(AskException.class, () -> Supervisor.startChild(sup, child("b")));
+              return actor;
+            });
     assertEquals("a", Supervisor.startChild(sup, wanted).name());
     assertStates(sup, "a running");
   }

@@ -76,9 +76,8 @@ class SupervisorRestartTest extends SupervisorFixture {
 
   static Stream<Arguments> victims() {
     return Stream.of(Strategy.values())
-        .flatMap(
-            strategy ->
-                Stream.of("a", "b", "c", "d").map(victim -> Arguments.of(strategy, victim)));
+        .flatMap(strategy ->
+            Stream.of("a", "b", "c", "d").map(victim -> Arguments.of(strategy, victim)));
   }
 
   @ParameterizedTest(name = "{0}, {1} crashes")

@@ -39,16 +39,13 @@ class SupervisorShutdownTest extends SupervisorFixture {
 
   static Stream<Arguments> all() {
     return Stream.of(Shutdown.brutalKill(), Shutdown.within(PATIENCE_OF_CHILD), Shutdown.infinity())
-        .flatMap(
-            how ->
-                Stream.of(Manner.values())
-                    .flatMap(
-                        manner ->
-                            Stream.of(By.values())
-                                .flatMap(
-                                    by ->
-                                        Stream.of(Kind.values())
-                                            .map(kind -> Arguments.of(how, manner, by, kind)))));
+        .flatMap(how ->
+            Stream.of(Manner.values())
+                .flatMap(manner ->
+                    Stream.of(By.values())
+                        .flatMap(by ->
+                            Stream.of(Kind.values())
+                                .map(kind -> Arguments.of(how, manner, by, kind)))));
   }
 
   @ParameterizedTest(name = "{0} of one that {1} by {2}, {3}")

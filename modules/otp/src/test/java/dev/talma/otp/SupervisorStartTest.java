@@ -38,10 +38,9 @@ class SupervisorStartTest extends SupervisorFixture {
     var gate = system.gate("init of a");
     onInit("a", gate::pass);
     var started =
-        CompletableFuture.supplyAsync(
-            () ->
-                Supervisor.start(
-                    system, "sup", EMPTY.withChild(child("a", kind)).withChild(child("b", kind))));
+        CompletableFuture.supplyAsync(() ->
+            Supervisor.start(
+                system, "sup", EMPTY.withChild(child("a", kind)).withChild(child("b", kind))));
     gate.awaitArrival();
     assertFalse(started.isDone());
     assertEquals(List.of(), log());
@@ -130,10 +129,9 @@ class SupervisorStartTest extends SupervisorFixture {
 
   static Stream<Arguments> outcomes() {
     return Stream.of(Outcome.values())
-        .flatMap(
-            outcome ->
-                Stream.of(RestartType.PERMANENT, RestartType.TEMPORARY)
-                    .map(type -> Arguments.of(outcome, type)));
+        .flatMap(outcome ->
+            Stream.of(RestartType.PERMANENT, RestartType.TEMPORARY)
+                .map(type -> Arguments.of(outcome, type)));
   }
 
   @ParameterizedTest(name = "{0}, {1}")
@@ -385,10 +383,8 @@ class SupervisorStartTest extends SupervisorFixture {
     var gate = system.gate("init");
     onInit("b", gate::pass);
     var result =
-        CompletableFuture.supplyAsync(
-            () ->
-                Supervisor.tryStart(
-                    system, "sup", EMPTY.withChild(child("a")).withChild(child("b"))));
+        CompletableFuture.supplyAsync(() ->
+            Supervisor.tryStart(system, "sup", EMPTY.withChild(child("a")).withChild(child("b"))));
     gate.awaitArrival();
     system.find("/sup").orElseThrow().kill();
     assertInstanceOf(StartResult.Failed.class, result.join());

@@ -142,9 +142,8 @@ class SupervisorStormTest {
       long now = system.time().nanoTime();
       system
           .find(path.substring(0, path.lastIndexOf('/')))
-          .ifPresent(
-              parent ->
-                  starts.computeIfAbsent(parent, _ -> new ConcurrentLinkedQueue<>()).add(now));
+          .ifPresent(parent ->
+              starts.computeIfAbsent(parent, _ -> new ConcurrentLinkedQueue<>()).add(now));
     }
   }
 
@@ -215,15 +214,14 @@ class SupervisorStormTest {
       boolean kill = depth <= 3 || random.nextBoolean();
       system
           .find(path)
-          .ifPresent(
-              ref -> {
-                if (kill) {
-                  ref.kill();
-                  awaitGone(ref);
-                } else {
-                  SupervisorFixture.asCmd(ref).send(Command.crash());
-                }
-              });
+          .ifPresent(ref -> {
+            if (kill) {
+              ref.kill();
+              awaitGone(ref);
+            } else {
+              SupervisorFixture.asCmd(ref).send(Command.crash());
+            }
+          });
     }
   }
 
@@ -274,16 +272,15 @@ class SupervisorStormTest {
 
   /// The first nine starts of a supervisor start its children. Each later start is a restart.
   private void checkLimits() {
-    starts.forEach(
-        (supervisor, instants) -> {
-          List<Long> restarts = new ArrayList<>(instants);
-          restarts.sort(null);
-          for (int i = 9; i + RESTARTS < restarts.size(); i++) {
-            long span = restarts.get(i + RESTARTS) - restarts.get(i);
-            assertTrue(
-                span > WINDOW.toNanos(),
-                () -> (RESTARTS + 1) + " restarts of " + supervisor + " in " + span + " ns");
-          }
-        });
+    starts.forEach((supervisor, instants) -> {
+      List<Long> restarts = new ArrayList<>(instants);
+      restarts.sort(null);
+      for (int i = 9; i + RESTARTS < restarts.size(); i++) {
+        long span = restarts.get(i + RESTARTS) - restarts.get(i);
+        assertTrue(
+            span > WINDOW.toNanos(),
+            () -> (RESTARTS + 1) + " restarts of " + supervisor + " in " + span + " ns");
+      }
+    });
   }
 }

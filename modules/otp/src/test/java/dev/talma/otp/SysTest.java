@@ -138,11 +138,10 @@ class SysTest {
   @Tag("GS-23")
   void suspendedServerHandlesOnlySysAndThenContinuesInOrder() {
     var watched = system.<Msg>probe("watched");
-    script.init(
-        s -> {
-          var _ = s.ctx().monitor(watched.ref());
-          return GenServer.ok("0");
-        });
+    script.init(s -> {
+      var _ = s.ctx().monitor(watched.ref());
+      return GenServer.ok("0");
+    });
     var server = script.start(system);
     Sys.suspend(server);
     Sys.suspend(server);

@@ -55,13 +55,12 @@ class TaskCancelTest extends SupervisorFixture {
     Gate gate = system.gate("work");
     var started = new CompletableFuture<Task<Integer>>();
     owner.send(
-        new Command.Run(
-            ctx -> {
-              Task<Integer> task = ((Starter) way.get(0)).start(tasks, ctx, gate);
-              gate.awaitArrival();
-              ((Consumer<Task<?>>) way.get(1)).accept(task);
-              started.complete(task);
-            }));
+        new Command.Run(ctx -> {
+          Task<Integer> task = ((Starter) way.get(0)).start(tasks, ctx, gate);
+          gate.awaitArrival();
+          ((Consumer<Task<?>>) way.get(1)).accept(task);
+          started.complete(task);
+        }));
     ActorRef<?> task = started.join().ref();
     gate.open();
     awaitEnd(task);

@@ -65,14 +65,12 @@ class TaskSupervisorTest {
     var task = new CompletableFuture<Task<Integer>>();
     ActorRef<TaskTest.Code> caller =
         system.spawn(Actor.handler(() -> (code, ctx) -> code.accept(ctx)));
-    caller.send(
-        _ ->
-            task.complete(
-                tasks.asyncNolink(
-                    () -> {
-                      gate.pass();
-                      return 1;
-                    })));
+    caller.send(_ ->
+        task.complete(
+            tasks.asyncNolink(() -> {
+              gate.pass();
+              return 1;
+            })));
     gate.awaitArrival();
     assertEquals(List.of(task.join().ref()), tasks.children());
     caller.kill();
@@ -89,15 +87,14 @@ class TaskSupervisorTest {
     ActorRef<TaskTest.Code> caller =
         system.spawn(Actor.handler(() -> (code, ctx) -> code.accept(ctx)));
     IOException cause = new IOException("on purpose");
-    caller.send(
-        ctx -> {
-          Task<Integer> _ =
-              tasks.async(
-                  ctx,
-                  () -> {
-                    throw cause;
-                  });
-        });
+    caller.send(ctx -> {
+      Task<Integer> _ =
+          tasks.async(
+              ctx,
+              () -> {
+                throw cause;
+              });
+    });
     system.awaitStopped(caller);
     assertEquals(ExitReason.crashed(cause), caller.exitReason().get());
     assertEquals(2, tasks.asyncNolink(() -> 2).join());
@@ -111,16 +108,15 @@ class TaskSupervisorTest {
     var begun = new CountDownLatch(1);
     ActorRef<TaskTest.Code> caller =
         system.spawn(Actor.handler(() -> (code, ctx) -> code.accept(ctx)));
-    caller.send(
-        ctx ->
-            task.complete(
-                tasks.async(
-                    ctx,
-                    () -> {
-                      begun.countDown();
-                      new CountDownLatch(1).await();
-                      return 1;
-                    })));
+    caller.send(ctx ->
+        task.complete(
+            tasks.async(
+                ctx,
+                () -> {
+                  begun.countDown();
+                  new CountDownLatch(1).await();
+                  return 1;
+                })));
     awaitQuietly(begun);
     caller.stop();
     var failed = assertThrows(TaskFailedException.class, () -> task.join().join());
@@ -142,15 +138,14 @@ class TaskSupervisorTest {
     var sum = new CompletableFuture<Integer>();
     ActorRef<TaskTest.Code> caller =
         system.spawn(Actor.handler(() -> (code, ctx) -> code.accept(ctx)));
-    caller.send(
-        ctx -> {
-          int total = 0;
-          for (int i = 0; i < 50; i++) {
-            int n = i;
-            total += tasks.async(ctx, () -> n).join();
-          }
-          sum.complete(total);
-        });
+    caller.send(ctx -> {
+      int total = 0;
+      for (int i = 0; i < 50; i++) {
+        int n = i;
+        total += tasks.async(ctx, () -> n).join();
+      }
+      sum.complete(total);
+    });
     assertEquals(1_225, sum.join());
     system.settle();
     assertTrue(caller.isAlive());
@@ -184,11 +179,10 @@ class TaskSupervisorTest {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     var runs = new AtomicInteger();
     ActorRef<?> temporary =
-        tasks.start(
-            () -> {
-              runs.incrementAndGet();
-              throw new IOException("on purpose");
-            });
+        tasks.start(() -> {
+          runs.incrementAndGet();
+          throw new IOException("on purpose");
+        });
     system.awaitStopped(temporary);
     assertEquals(1, runs.get());
     ActorRef<?> repeated =
@@ -212,15 +206,14 @@ class TaskSupervisorTest {
     var interrupted = new CountDownLatch(20);
     var begun = new CountDownLatch(20);
     for (int i = 0; i < 20; i++) {
-      tasks.start(
-          () -> {
-            try {
-              begun.countDown();
-              new CountDownLatch(1).await();
-            } finally {
-              interrupted.countDown();
-            }
-          });
+      tasks.start(() -> {
+        try {
+          begun.countDown();
+          new CountDownLatch(1).await();
+        } finally {
+          interrupted.countDown();
+        }
+      });
     }
     awaitQuietly(begun);
     tasks.stop(Duration.ofMillis(5));
@@ -234,11 +227,10 @@ class TaskSupervisorTest {
   void stopWaitsForTasksThatEndInTime() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Gate gate = system.gate("work");
-    tasks.start(
-        () -> {
-          gate.pass();
-          deliver("done");
-        });
+    tasks.start(() -> {
+      gate.pass();
+      deliver("done");
+    });
     gate.awaitArrival();
     Thread opener = Thread.startVirtualThread(gate::open);
     tasks.stop();
@@ -260,11 +252,10 @@ class TaskSupervisorTest {
   void taskCannotStopItsSupervisor() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Task<Integer> task =
-        tasks.asyncNolink(
-            () -> {
-              tasks.stop();
-              return 1;
-            });
+        tasks.asyncNolink(() -> {
+          tasks.stop();
+          return 1;
+        });
     var failed = assertThrows(TaskFailedException.class, task::join);
     assertInstanceOf(IllegalStateException.class, failed.getCause());
   }

@@ -46,13 +46,12 @@ class UplinkTest {
             system,
             "uplink",
             () ->
-                new Uplink(
-                    () -> {
-                      if (attempts.incrementAndGet() < 3) {
-                        throw new IOException("busy");
-                      }
-                      return "dialed";
-                    }));
+                new Uplink(() -> {
+                  if (attempts.incrementAndGet() < 3) {
+                    throw new IOException("busy");
+                  }
+                  return "dialed";
+                }));
     var sent = uplink.askAsync(new Message.Send("hello"), Duration.ofMinutes(1));
     system.advance(Duration.ofSeconds(3));
     assertEquals(1, sent.join());
@@ -67,10 +66,9 @@ class UplinkTest {
             system,
             "uplink",
             () ->
-                new Uplink(
-                    () -> {
-                      throw new IOException("busy");
-                    }));
+                new Uplink(() -> {
+                  throw new IOException("busy");
+                }));
     var sent = uplink.askAsync(new Message.Send("hello"), Duration.ofMinutes(1));
     system.advance(Duration.ofSeconds(3));
     var failure = assertThrows(CompletionException.class, sent::join).getCause();

@@ -66,11 +66,10 @@ class ShopTest {
 
   @Test
   void workflowStartsOnlyAfterCommit() {
-    transaction.executeWithoutResult(
-        status -> {
-          checkouts.startInTransaction("1", "tea");
-          status.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(status -> {
+      checkouts.startInTransaction("1", "tea");
+      status.setRollbackOnly();
+    });
     transaction.execute(_ -> checkouts.startInTransaction("2", "tea")).result(PATIENCE);
     assertThat(checkouts.list(Phase.DONE, "", 9)).containsExactly("2");
   }

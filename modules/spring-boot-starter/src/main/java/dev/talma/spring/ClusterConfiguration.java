@@ -87,23 +87,20 @@ class ClusterConfiguration {
         environment, "talma.cluster", properties, "data-source", "ssl");
     UnresolvedPlaceholders.rejectInGroup(environment, "talma.cluster.ssl", properties.ssl());
     return (_, system) ->
-        Cluster.join(
-            defaults -> {
-              ClusterSettings settings =
-                  properties
-                      .applyTo(defaults, new PropertyChecks(environment))
-                      .withSystem(_ -> system);
-              if (properties.engine() == ClusterProperties.Engine.POSTGRES) {
-                settings = settings.withPostgres(postgres(properties, talma, beans));
-              }
-              if (properties.ssl().bundle() != null) {
-                settings = settings.withTls(tls(properties.ssl(), ssl.getObject()));
-              }
-              for (ClusterSettingsCustomizer each : customizers.orderedStream().toList()) {
-                settings = each.customize(settings);
-              }
-              return settings;
-            });
+        Cluster.join(defaults -> {
+          ClusterSettings settings =
+              properties.applyTo(defaults, new PropertyChecks(environment)).withSystem(_ -> system);
+          if (properties.engine() == ClusterProperties.Engine.POSTGRES) {
+            settings = settings.withPostgres(postgres(properties, talma, beans));
+          }
+          if (properties.ssl().bundle() != null) {
+            settings = settings.withTls(tls(properties.ssl(), ssl.getObject()));
+          }
+          for (ClusterSettingsCustomizer each : customizers.orderedStream().toList()) {
+            settings = each.customize(settings);
+          }
+          return settings;
+        });
   }
 
   private static DataSource postgres(

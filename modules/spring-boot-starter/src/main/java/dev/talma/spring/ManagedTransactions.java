@@ -115,10 +115,9 @@ final class ManagedTransactions implements TransactionRunner.Manager {
     return Stream.concat(
             all.stream().filter(each -> HAS_JPA && Jpa.manages(each, source)),
             all.stream()
-                .filter(
-                    each ->
-                        each instanceof DataSourceTransactionManager jdbc
-                            && jdbc.getDataSource() == source))
+                .filter(each ->
+                    each instanceof DataSourceTransactionManager jdbc
+                        && jdbc.getDataSource() == source))
         .findFirst()
         .orElseGet(() -> new DataSourceTransactionManager(source));
   }

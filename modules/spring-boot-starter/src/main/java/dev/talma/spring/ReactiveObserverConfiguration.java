@@ -62,25 +62,23 @@ class ReactiveObserverConfiguration {
         .flatMap(
             form -> form.isEmpty() ? body(exchange) : Mono.justOrEmpty(form.getFirst("question")))
         .defaultIfEmpty("")
-        .map(
-            body ->
-                new Call(
-                    request.getMethod().name(),
-                    request.getURI().toString(),
-                    name -> Optional.ofNullable(request.getHeaders().getFirst(name)),
-                    body));
+        .map(body ->
+            new Call(
+                request.getMethod().name(),
+                request.getURI().toString(),
+                name -> Optional.ofNullable(request.getHeaders().getFirst(name)),
+                body));
   }
 
   private static Mono<String> body(ServerWebExchange exchange) {
     var body = exchange.getRequest().getBody();
     return DataBufferUtils.join(
             DataBufferUtils.takeUntilByteCount(body, ObserverPage.LONGEST_BODY + 1))
-        .map(
-            buffer -> {
-              String text = buffer.toString(UTF_8);
-              boolean _ = DataBufferUtils.release(buffer);
-              return text;
-            });
+        .map(buffer -> {
+          String text = buffer.toString(UTF_8);
+          boolean _ = DataBufferUtils.release(buffer);
+          return text;
+        });
   }
 
   private static Mono<Void> send(Response response, ServerWebExchange exchange) {

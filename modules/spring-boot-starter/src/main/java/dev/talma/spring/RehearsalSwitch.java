@@ -55,9 +55,7 @@ final class RehearsalSwitch implements ApplicationListener<ApplicationEnvironmen
         .addFirst(new MapPropertySource("talmaRehearsal", OFF));
     event
         .getSpringApplication()
-        .addInitializers(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new RehearsalRun(context, properties)::register));
+        .addInitializers(context ->
+            context.addBeanFactoryPostProcessor(new RehearsalRun(context, properties)::register));
   }
 }

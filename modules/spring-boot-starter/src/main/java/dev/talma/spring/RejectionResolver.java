@@ -31,13 +31,12 @@ final class RejectionResolver implements HandlerExceptionResolver, Ordered {
       @Nullable Object handler,
       Exception failure) {
     return FailedAsks.rejectionIn(failure)
-        .flatMap(
-            rejection ->
-                resolvers
-                    .orderedStream()
-                    .map(it -> it.resolveException(request, response, handler, rejection))
-                    .filter(Objects::nonNull)
-                    .findFirst())
+        .flatMap(rejection ->
+            resolvers
+                .orderedStream()
+                .map(it -> it.resolveException(request, response, handler, rejection))
+                .filter(Objects::nonNull)
+                .findFirst())
         .orElse(null);
   }
 }

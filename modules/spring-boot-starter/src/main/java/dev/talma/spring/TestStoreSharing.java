@@ -37,13 +37,12 @@ final class TestStoreSharing
   /// Called before this context opens a store.
   void take(Object place) {
     isPaused = false;
-    PLACES.forEach(
-        (other, used) -> {
-          if (other.isPaused && used.equals(place) && PLACES.remove(other, used)) {
-            other.hasGivenWay = true;
-            other.system().stop();
-          }
-        });
+    PLACES.forEach((other, used) -> {
+      if (other.isPaused && used.equals(place) && PLACES.remove(other, used)) {
+        other.hasGivenWay = true;
+        other.system().stop();
+      }
+    });
     PLACES.put(this, place);
   }
 

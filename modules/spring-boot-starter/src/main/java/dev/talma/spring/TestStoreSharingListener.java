@@ -51,11 +51,10 @@ final class TestStoreSharingListener implements TestExecutionListener, Ordered {
   private static void enter(TestContext test) {
     leave();
     sharingOf(test)
-        .ifPresent(
-            sharing -> {
-              ENTERED.set(sharing);
-              sharing.enter();
-            });
+        .ifPresent(sharing -> {
+          ENTERED.set(sharing);
+          sharing.enter();
+        });
   }
 
   private static void leave() {

@@ -82,15 +82,12 @@ class TransactionConfiguration {
   /// The transaction manager and the store may have one pool behind different proxies.
   private static Optional<Object> holderOf(DataSource source) {
     return Optional.ofNullable(TransactionSynchronizationManager.getResource(source))
-        .or(
-            () ->
-                TransactionSynchronizationManager.getResourceMap().entrySet().stream()
-                    .filter(
-                        it ->
-                            it.getKey() instanceof DataSource bound
-                                && targetOf(bound) == targetOf(source))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .filter(it ->
+                    it.getKey() instanceof DataSource bound && targetOf(bound) == targetOf(source))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   private static DataSource targetOf(DataSource source) {
@@ -103,9 +100,8 @@ class TransactionConfiguration {
   private static Optional<Object> enlisted(DataSource source, BeanFactory beans) {
     boolean hasJta =
         beans.getBeanProvider(PlatformTransactionManager.class).stream()
-            .flatMap(
-                it ->
-                    Stream.<Class<?>>iterate(it.getClass(), Objects::nonNull, Class::getSuperclass))
+            .flatMap(it ->
+                Stream.<Class<?>>iterate(it.getClass(), Objects::nonNull, Class::getSuperclass))
             .anyMatch(it -> it.getSimpleName().equals("JtaTransactionManager"));
     if (hasJta && TransactionSynchronizationManager.isSynchronizationActive()) {
       Connection _ =

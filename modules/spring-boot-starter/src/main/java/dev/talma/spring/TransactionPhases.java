@@ -96,13 +96,9 @@ final class TransactionPhases implements BeanPostProcessor, TransactionExecution
 
   private static boolean isInListener() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames.anyMatch(
-                    frame ->
-                        frame
-                                .getClassName()
-                                .equals(AbstractPlatformTransactionManager.class.getName())
-                            && frame.getMethodName().startsWith("triggerAfter")));
+        .walk(frames ->
+            frames.anyMatch(frame ->
+                frame.getClassName().equals(AbstractPlatformTransactionManager.class.getName())
+                    && frame.getMethodName().startsWith("triggerAfter")));
   }
 }

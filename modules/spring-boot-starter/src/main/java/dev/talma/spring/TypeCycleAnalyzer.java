@@ -34,13 +34,12 @@ final class TypeCycleAnalyzer extends AbstractFailureAnalyzer<BeanCurrentlyInCre
     return cycle.stream()
         .filter(this::isType)
         .findFirst()
-        .map(
-            type ->
-                new FailureAnalysis(
-                    "These beans need each other: %s.".formatted(String.join(", ", cycle)),
-                    "Instead of the bean %s, inject its ActorRefs or WorkflowRefs. Call their methods, such as type(), only in the code of an actor or workflow."
-                        .formatted(type),
-                    last))
+        .map(type ->
+            new FailureAnalysis(
+                "These beans need each other: %s.".formatted(String.join(", ", cycle)),
+                "Instead of the bean %s, inject its ActorRefs or WorkflowRefs. Call their methods, such as type(), only in the code of an actor or workflow."
+                    .formatted(type),
+                last))
         .orElse(null);
   }
 

@@ -55,16 +55,15 @@ class ClusterNodeTest {
               "spring.ssl.bundle.pem.nodes.keystore.private-key=" + tls.key(),
               "spring.ssl.bundle.pem.nodes.truststore.certificate=" + tls.authority())
           .withBean(ClusterSettingsCustomizer.class, () -> settings -> settings.withWeight(7))
-          .run(
-              context -> {
-                Cluster second = context.getBean(Cluster.class);
-                assertThat(second.awaitMembers(2, Duration.ofSeconds(30))).isTrue();
-                assertThat(second.isReady()).isTrue();
-                assertThat(Device.in(context).get("door").ask(new Device.SwitchOn())).isEqualTo(1);
-                assertThat(second.members().getLast().roles()).containsOnly("edge", "office");
-                assertThat(context.getBean(HealthIndicator.class).health().getStatus())
-                    .isEqualTo(Status.UP);
-              });
+          .run(context -> {
+            Cluster second = context.getBean(Cluster.class);
+            assertThat(second.awaitMembers(2, Duration.ofSeconds(30))).isTrue();
+            assertThat(second.isReady()).isTrue();
+            assertThat(Device.in(context).get("door").ask(new Device.SwitchOn())).isEqualTo(1);
+            assertThat(second.members().getLast().roles()).containsOnly("edge", "office");
+            assertThat(context.getBean(HealthIndicator.class).health().getStatus())
+                .isEqualTo(Status.UP);
+          });
     }
   }
 
@@ -80,29 +79,26 @@ class ClusterNodeTest {
                   return settings;
                 })
         .withBean(SmartInitializingSingleton.class, () -> () -> events.add("all beans exist"))
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(events).containsExactly("all beans exist", "the node joins");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThat(events).containsExactly("all beans exist", "the node joins");
+        });
   }
 
   @Test
   void engineOfPostgresNeedsItsDatabase() {
     var postgres =
         runner.withPropertyValues("talma.cluster.engine=postgres", "talma.store.enabled=false");
-    postgres.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("talma.cluster.engine")
-                .hasMessageContaining("has no DataSource"));
+    postgres.run(context ->
+        assertThat(context)
+            .getFailure()
+            .rootCause()
+            .hasMessageContaining("talma.cluster.engine")
+            .hasMessageContaining("has no DataSource"));
     postgres
         .withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:"))
-        .run(
-            context ->
-                assertThat(context).getFailure().rootCause().hasMessageContaining("leads to H2"));
+        .run(context ->
+            assertThat(context).getFailure().rootCause().hasMessageContaining("leads to H2"));
   }
 
   @Test
@@ -122,13 +118,11 @@ class ClusterNodeTest {
                     assertThat(settings.hasFastFailover()).isTrue();
                     return settings;
                   })
-          .run(
-              context -> {
-                assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30)))
-                    .isTrue();
-                assertThat(Device.in(context).get("door").ask(new Device.SwitchOn())).isEqualTo(1);
-                assertThat(member.members()).hasSize(1);
-              });
+          .run(context -> {
+            assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30))).isTrue();
+            assertThat(Device.in(context).get("door").ask(new Device.SwitchOn())).isEqualTo(1);
+            assertThat(member.members()).hasSize(1);
+          });
     }
   }
 
@@ -140,35 +134,32 @@ class ClusterNodeTest {
             "talma.cluster.insecure=true",
             "talma.cluster.bind=0.0.0.0:0",
             "talma.cluster.seeds=127.0.0.1:1")
-        .run(
-            context ->
-                assertThat(context).getFailure().hasStackTraceContaining("neither a name nor TLS"));
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("neither a name nor TLS"));
   }
 
   @Test
   void wrongAddressNamesItsProperty() {
     runner
         .withPropertyValues("talma.cluster.bind=8001")
-        .run(
-            context -> {
-              assertThat(context)
-                  .getFailure()
-                  .hasStackTraceContaining("to bind properties under 'talma.cluster.bind'")
-                  .rootCause()
-                  .hasMessageContaining("An address is host:port");
-            });
+        .run(context -> {
+          assertThat(context)
+              .getFailure()
+              .hasStackTraceContaining("to bind properties under 'talma.cluster.bind'")
+              .rootCause()
+              .hasMessageContaining("An address is host:port");
+        });
   }
 
   @Test
   void wrongSeedNamesItsProperty() {
     runner
         .withPropertyValues("talma.cluster.seeds=127.0.0.1:1, 8001")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("talma.cluster.seeds")
-                    .hasStackTraceContaining("but this is \"8001\""));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("talma.cluster.seeds")
+                .hasStackTraceContaining("but this is \"8001\""));
   }
 
   @Test
@@ -183,10 +174,8 @@ class ClusterNodeTest {
             "talma.cluster.ssl.bundle=nodes",
             "spring.ssl.bundle.pem.nodes.keystore.certificate=" + both,
             "spring.ssl.bundle.pem.nodes.truststore.certificate=" + tls.authority())
-        .run(
-            context ->
-                assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30)))
-                    .isTrue());
+        .run(context ->
+            assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30))).isTrue());
   }
 
   @Test
@@ -196,11 +185,10 @@ class ClusterNodeTest {
             "talma.cluster.seeds=127.0.0.1:1",
             "talma.cluster.ready-timeout=10ms",
             "talma.cluster.leave-timeout=10ms")
-        .run(
-            context -> {
-              var health = context.getBean(HealthIndicator.class).health();
-              assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-              assertThat(health.getDetails()).containsEntry("node", "node");
-            });
+        .run(context -> {
+          var health = context.getBean(HealthIndicator.class).health();
+          assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+          assertThat(health.getDetails()).containsEntry("node", "node");
+        });
   }
 }

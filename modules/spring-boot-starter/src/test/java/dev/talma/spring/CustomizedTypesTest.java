@@ -21,9 +21,8 @@ class CustomizedTypesTest {
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withBean(ActorType.class, () -> ofBean)
         .withBean(SystemSettingsCustomizer.class, () -> s -> s.withTypes(ofCustomizer))
-        .run(
-            context ->
-                assertThat(context.getBean(ActorSystem.class).settings().types())
-                    .contains(ofBean, ofCustomizer));
+        .run(context ->
+            assertThat(context.getBean(ActorSystem.class).settings().types())
+                .contains(ofBean, ofCustomizer));
   }
 }

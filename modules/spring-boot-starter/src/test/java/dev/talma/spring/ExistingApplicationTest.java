@@ -65,11 +65,10 @@ class ExistingApplicationTest {
     ActorRefs<String> refs = context.getBean(ActorRefs.class);
     var transaction = new TransactionTemplate(new DataSourceTransactionManager(managed));
     notes.clear();
-    transaction.executeWithoutResult(
-        status -> {
-          refs.sendInTransaction("1", "dropped");
-          status.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(status -> {
+      refs.sendInTransaction("1", "dropped");
+      status.setRollbackOnly();
+    });
     transaction.executeWithoutResult(_ -> refs.sendInTransaction("1", "kept"));
     Await.untilPasses(() -> assertThat(notes).containsExactly("kept"));
   }
@@ -79,12 +78,11 @@ class ExistingApplicationTest {
   void storeInMemoryIsTheRemedyForATest(String url) {
     var source = new DriverManagerDataSource(url);
     var test = runner.withBean(DataSource.class, () -> source);
-    test.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("talma.store.in-memory=true"));
+    test.run(context ->
+        assertThat(context)
+            .getFailure()
+            .rootCause()
+            .hasMessageContaining("talma.store.in-memory=true"));
     test.withPropertyValues("talma.store.in-memory=true")
         .run(context -> assertSendFollowsTransaction(context, source));
   }
@@ -133,18 +131,13 @@ class ExistingApplicationTest {
     var onPostgres = alone.withBean(DataSource.class, () -> postgres);
     onPostgres
         .withPropertyValues("talma.store.connections=16")
-        .run(
-            context ->
-                assertThat(
-                        context.getBean(ActorSystem.class).settings().store().orElseThrow().lanes())
-                    .isEqualTo(16));
+        .run(context ->
+            assertThat(context.getBean(ActorSystem.class).settings().store().orElseThrow().lanes())
+                .isEqualTo(16));
     onPostgres
         .withPropertyValues("talma.store.connections=3")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("talma.store.connections"));
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("talma.store.connections"));
   }
 
   @Test
@@ -152,10 +145,8 @@ class ExistingApplicationTest {
     var source = new DriverManagerDataSource("jdbc:sqlite:" + folder.resolve("clinic.db"));
     List<Integer> found = new ArrayList<>();
     runner
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor()))
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
         .withUserConfiguration(Ordering.class)
         .withBean(DataSource.class, () -> source)
         .withBean(
@@ -182,14 +173,13 @@ class ExistingApplicationTest {
   @ValueSource(strings = {"TALMA_STORE", "TALMA_CLUSTER", "TALMA"})
   void variableWithTheNameOfAGroupIsIgnored(String name) {
     alone
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addFirst(
-                        new SystemEnvironmentPropertySource(
-                            "test-systemEnvironment", Map.of(name, "shop.db"))))
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addFirst(
+                    new SystemEnvironmentPropertySource(
+                        "test-systemEnvironment", Map.of(name, "shop.db"))))
         .run(context -> assertThat(context).hasNotFailed());
   }
 
@@ -202,21 +192,19 @@ class ExistingApplicationTest {
             "user",
             LogIn.class,
             () ->
-                Actor.<LogIn>handler(
-                    () ->
-                        (request, ctx) -> {
-                          boolean wasLoggedIn =
-                              SecurityContextHolder.getContext().getAuthentication() != null;
-                          SecurityContextHolder.getContext()
-                              .setAuthentication(new TestingAuthenticationToken("admin", ""));
-                          ctx.reply(request, wasLoggedIn);
-                        }));
-    alone.run(
-        context -> {
-          for (int i = 0; i < 100; i++) {
-            assertThat(context.getBean(ActorSystem.class).actor(type, "u" + i).ask(new LogIn()))
-                .isFalse();
-          }
-        });
+                Actor.<LogIn>handler(() ->
+                    (request, ctx) -> {
+                      boolean wasLoggedIn =
+                          SecurityContextHolder.getContext().getAuthentication() != null;
+                      SecurityContextHolder.getContext()
+                          .setAuthentication(new TestingAuthenticationToken("admin", ""));
+                      ctx.reply(request, wasLoggedIn);
+                    }));
+    alone.run(context -> {
+      for (int i = 0; i < 100; i++) {
+        assertThat(context.getBean(ActorSystem.class).actor(type, "u" + i).ask(new LogIn()))
+            .isFalse();
+      }
+    });
   }
 }

@@ -86,12 +86,11 @@ class GuardedClusterBrowserTest {
 
   private ConfigurableApplicationContext start(String node, PGSimpleDataSource database) {
     return new SpringApplicationBuilder(GuardedObserverTest.Mvc.class)
-        .initializers(
-            it -> {
-              it.getBeanFactory().registerSingleton("dataSource", database);
-              it.getBeanFactory().registerSingleton("loans", loans);
-              it.getBeanFactory().registerSingleton("mails", mails);
-            })
+        .initializers(it -> {
+          it.getBeanFactory().registerSingleton("dataSource", database);
+          it.getBeanFactory().registerSingleton("loans", loans);
+          it.getBeanFactory().registerSingleton("mails", mails);
+        })
         .properties(
             "spring.main.web-application-type=servlet",
             "server.address=127.0.0.1",
@@ -145,11 +144,10 @@ class GuardedClusterBrowserTest {
             () ->
                 IntStream.range(0, 100)
                     .mapToObj(it -> "n" + it)
-                    .filter(
-                        it ->
-                            node.owner(type, it)
-                                .filter(owner -> owner.id().equals(node.id()))
-                                .isPresent())
+                    .filter(it ->
+                        node.owner(type, it)
+                            .filter(owner -> owner.id().equals(node.id()))
+                            .isPresent())
                     .findFirst(),
             Optional::isPresent)
         .orElseThrow();
@@ -208,21 +206,20 @@ class GuardedClusterBrowserTest {
   private void killsChildOfSupervisor(Cluster node) {
     var starts = new AtomicInteger();
     Actor<String> gateway =
-        Actor.handler(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void init(Context<String> ctx) {
-                    if (starts.incrementAndGet() == 1) {
-                      List.of("first", "second").forEach(ctx.self()::send);
-                    }
-                  }
+        Actor.handler(() ->
+            new Handler<>() {
+              @Override
+              public void init(Context<String> ctx) {
+                if (starts.incrementAndGet() == 1) {
+                  List.of("first", "second").forEach(ctx.self()::send);
+                }
+              }
 
-                  @Override
-                  public void handle(String code, Context<String> ctx) throws InterruptedException {
-                    socket.await();
-                  }
-                });
+              @Override
+              public void handle(String code, Context<String> ctx) throws InterruptedException {
+                socket.await();
+              }
+            });
     var _ =
         Supervisor.start(
             node,

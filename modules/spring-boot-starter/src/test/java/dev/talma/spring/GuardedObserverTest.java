@@ -63,12 +63,11 @@ class GuardedObserverTest {
 
   private static UserDetails[] users() {
     return Stream.of("operator", "viewer", "customer")
-        .map(
-            it ->
-                User.withUsername(it)
-                    .password("{noop}secret")
-                    .roles("TALMA_" + it.toUpperCase(Locale.ROOT))
-                    .build())
+        .map(it ->
+            User.withUsername(it)
+                .password("{noop}secret")
+                .roles("TALMA_" + it.toUpperCase(Locale.ROOT))
+                .build())
         .toArray(UserDetails[]::new);
   }
 
@@ -230,9 +229,8 @@ class GuardedObserverTest {
                 runner.withClassLoader(new FilteredClassLoader("org.springframework.security")),
             "has no own server", runner.withPropertyValues("talma.observer.port=8090"),
             "Write a path", runner.withPropertyValues("talma.observer.path=/talma/**"))
-        .forEach(
-            (why, each) ->
-                each.run(app -> assertThat(app).getFailure().hasStackTraceContaining(why)));
+        .forEach((why, each) ->
+            each.run(app -> assertThat(app).getFailure().hasStackTraceContaining(why)));
   }
 
   @ParameterizedTest
@@ -243,17 +241,16 @@ class GuardedObserverTest {
     var isDown = new AtomicBoolean(true);
     var isSent = new AtomicBoolean();
     Actor<String> mailer =
-        Actor.handler(
-            () ->
-                (message, ctx) -> {
-                  if (message.equals("write")) {
-                    ctx.remind("send", Duration.ZERO, "send");
-                  } else if (isDown.get()) {
-                    throw new IllegalStateException("The mail server is down");
-                  } else {
-                    isSent.set(true);
-                  }
-                });
+        Actor.handler(() ->
+            (message, ctx) -> {
+              if (message.equals("write")) {
+                ctx.remind("send", Duration.ZERO, "send");
+              } else if (isDown.get()) {
+                throw new IllegalStateException("The mail server is down");
+              } else {
+                isSent.set(true);
+              }
+            });
     var mails =
         ActorType.of("mail", String.class, () -> mailer)
             .withState(String.class)

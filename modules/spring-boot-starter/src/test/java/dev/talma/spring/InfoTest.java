@@ -49,10 +49,9 @@ class InfoTest {
   void applicationStartsWithoutTheActuator() {
     runner
         .withClassLoader(new FilteredClassLoader("org.springframework.boot.actuate"))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(ActorSystem.class)
-                    .doesNotHaveBean("talmaInfoContributor"));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(ActorSystem.class)
+                .doesNotHaveBean("talmaInfoContributor"));
   }
 }

@@ -30,12 +30,11 @@ class JacksonPropertyTest {
         .withBean(
             SystemSettingsCustomizer.class,
             () -> s -> s.withStore(new MemoryStore()).withTypes(carts))
-        .run(
-            context ->
-                assertEquals(
-                    "{\"item_count\":1}",
-                    Storage.of(context.getBean(ActorSystem.class))
-                        .translator("cart")
-                        .writeState(new Cart())));
+        .run(context ->
+            assertEquals(
+                "{\"item_count\":1}",
+                Storage.of(context.getBean(ActorSystem.class))
+                    .translator("cart")
+                    .writeState(new Cart())));
   }
 }

@@ -30,17 +30,16 @@ class KeepAliveHintTest {
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withPropertyValues("talma.cluster.enabled=false", property)
         .withBean(ActorType.class, () -> alwaysRuns ? type.withAlwaysRunning("main") : type)
-        .run(
-            context -> {
-              try (var log = new LoggedErrors(Level.INFO)) {
-                context.publishEvent(
-                    new ApplicationReadyEvent(
-                        new SpringApplication(),
-                        new String[0],
-                        context.getSourceApplicationContext(),
-                        Duration.ZERO));
-                assertEquals(lines, log.all("spring.main.keep-alive").size());
-              }
-            });
+        .run(context -> {
+          try (var log = new LoggedErrors(Level.INFO)) {
+            context.publishEvent(
+                new ApplicationReadyEvent(
+                    new SpringApplication(),
+                    new String[0],
+                    context.getSourceApplicationContext(),
+                    Duration.ZERO));
+            assertEquals(lines, log.all("spring.main.keep-alive").size());
+          }
+        });
   }
 }

@@ -44,34 +44,32 @@ class LivenessTest {
 
   @Test
   void systemThatEndsDuringTheStartStillFailsTheLivenessAfterwards() {
-    runner.run(
-        context -> {
-          endByItself(context);
+    runner.run(context -> {
+      endByItself(context);
 
-          AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
-          context.publishEvent(
-              new ApplicationReadyEvent(
-                  new SpringApplication(), new String[0], context, Duration.ZERO));
+      AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+      context.publishEvent(
+          new ApplicationReadyEvent(
+              new SpringApplication(), new String[0], context, Duration.ZERO));
 
-          assertEquals(LivenessState.BROKEN, liveness(context));
-        });
+      assertEquals(LivenessState.BROKEN, liveness(context));
+    });
   }
 
   @Test
   void onlyAnUnexpectedEndCountsAndANewSystemIsLive() {
-    runner.run(
-        context -> {
-          try (var log = new LoggedErrors()) {
-            context.getBean(ActorSystem.class).close();
-            context.start();
-            context.stop();
-            context.start();
-            endByItself(context);
-            context.start();
+    runner.run(context -> {
+      try (var log = new LoggedErrors()) {
+        context.getBean(ActorSystem.class).close();
+        context.start();
+        context.stop();
+        context.start();
+        endByItself(context);
+        context.start();
 
-            assertEquals(LivenessState.CORRECT, liveness(context));
-            assertEquals(1, log.all("has ended by itself").size());
-          }
-        });
+        assertEquals(LivenessState.CORRECT, liveness(context));
+        assertEquals(1, log.all("has ended by itself").size());
+      }
+    });
   }
 }

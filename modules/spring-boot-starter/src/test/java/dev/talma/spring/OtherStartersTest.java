@@ -29,10 +29,9 @@ class OtherStartersTest {
     new WebApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(TalmaWebMvcAutoConfiguration.class, AuditStarter.class))
-        .run(
-            context ->
-                assertThat(new ServletContextInitializerBeans(context.getBeanFactory()))
-                    .map(Object.class::cast)
-                    .contains(context.getBean("audit"), context.getBean("talmaFilterExit")));
+        .run(context ->
+            assertThat(new ServletContextInitializerBeans(context.getBeanFactory()))
+                .map(Object.class::cast)
+                .contains(context.getBean("audit"), context.getBean("talmaFilterExit")));
   }
 }

@@ -45,26 +45,24 @@ class RefusedStartTest {
   void cycleOfTypesNamesTheRemedy() {
     runner
         .withUserConfiguration(Cycle.class)
-        .run(
-            context -> {
-              FailureAnalysis analysis =
-                  new TypeCycleAnalyzer(beans).analyze(context.getStartupFailure());
-              assertThat(analysis.getDescription()).contains("device", "job");
-              assertThat(analysis.getAction()).contains("WorkflowRefs");
-            });
+        .run(context -> {
+          FailureAnalysis analysis =
+              new TypeCycleAnalyzer(beans).analyze(context.getStartupFailure());
+          assertThat(analysis.getDescription()).contains("device", "job");
+          assertThat(analysis.getAction()).contains("WorkflowRefs");
+        });
   }
 
   @Test
   void missingWorkflowTypeIsNamed() {
     runner
         .withBean(Starter.class)
-        .run(
-            context ->
-                assertThat(
-                        new MissingActorTypeAnalyzer(beans)
-                            .analyze(context.getStartupFailure())
-                            .getAction())
-                    .contains("WorkflowType<java.lang.String, java.lang.Long>"));
+        .run(context ->
+            assertThat(
+                    new MissingActorTypeAnalyzer(beans)
+                        .analyze(context.getStartupFailure())
+                        .getAction())
+                .contains("WorkflowType<java.lang.String, java.lang.Long>"));
   }
 
   @ParameterizedTest
@@ -78,24 +76,21 @@ class RefusedStartTest {
   void missingStoreNamesTheProperties() {
     runner
         .withBean(ActorType.class, () -> Device.type().withState(Integer.class).durable())
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("spring.datasource.url")
-                    .hasMessageNotContaining("withStore"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("spring.datasource.url")
+                .hasMessageNotContaining("withStore"));
   }
 
   @Test
   void unknownTypeOfANodeNamesTheBean() {
     runner
         .withPropertyValues("talma.cluster.enabled=true")
-        .run(
-            context ->
-                assertThatThrownBy(
-                        () -> context.getBean(ActorSystem.class).actor(Device.type(), "1"))
-                    .hasMessageContaining("@Bean")
-                    .hasMessageNotContaining("withTypes"));
+        .run(context ->
+            assertThatThrownBy(() -> context.getBean(ActorSystem.class).actor(Device.type(), "1"))
+                .hasMessageContaining("@Bean")
+                .hasMessageNotContaining("withTypes"));
   }
 }

@@ -104,32 +104,30 @@ class RunningTasksTest {
             "spring.threads.virtual.enabled=" + isVirtual,
             "spring.task.execution.shutdown.await-termination=" + isVirtual,
             "spring.task.execution.shutdown.await-termination-period=1m")
-        .run(
-            context -> {
-              beginAsync(context);
-              assertCloseWaits(context.getSourceApplicationContext());
-            });
+        .run(context -> {
+          beginAsync(context);
+          assertCloseWaits(context.getSourceApplicationContext());
+        });
   }
 
   @Test
   void waitEndsTenSecondsAfterTheCloseBeganOrWithTheTask() {
-    runner.run(
-        context -> {
-          var now = new AtomicLong();
-          var tasks = new RunningTasks(context, timeoutOf(context), now::get);
-          beginAsync(context);
-          try {
-            assertFalse(tasks.mustWait(), "before the close");
-            tasks.onApplicationEvent(new ContextClosedEvent(context));
-            now.set(Duration.ofSeconds(10).toNanos());
-            assertFalse(tasks.mustWait());
-            now.decrementAndGet();
-            assertTrue(tasks.mustWait());
-          } finally {
-            mayEnd.complete(true);
-          }
-          Await.until("the wait ends with the task", () -> !tasks.mustWait());
-        });
+    runner.run(context -> {
+      var now = new AtomicLong();
+      var tasks = new RunningTasks(context, timeoutOf(context), now::get);
+      beginAsync(context);
+      try {
+        assertFalse(tasks.mustWait(), "before the close");
+        tasks.onApplicationEvent(new ContextClosedEvent(context));
+        now.set(Duration.ofSeconds(10).toNanos());
+        assertFalse(tasks.mustWait());
+        now.decrementAndGet();
+        assertTrue(tasks.mustWait());
+      } finally {
+        mayEnd.complete(true);
+      }
+      Await.until("the wait ends with the task", () -> !tasks.mustWait());
+    });
   }
 
   @ParameterizedTest
@@ -137,18 +135,16 @@ class RunningTasksTest {
   void propertyDecidesWhetherTheCloseWaits(String timeout, boolean waits) {
     runner
         .withPropertyValues("talma.spring-tasks-timeout=" + timeout)
-        .run(
-            context -> {
-              beginAsync(context);
-              try {
-                var tasks = context.getBean(RunningTasks.class);
-                tasks.onApplicationEvent(
-                    new ContextClosedEvent(context.getSourceApplicationContext()));
-                assertEquals(waits, tasks.mustWait());
-              } finally {
-                mayEnd.complete(true);
-              }
-            });
+        .run(context -> {
+          beginAsync(context);
+          try {
+            var tasks = context.getBean(RunningTasks.class);
+            tasks.onApplicationEvent(new ContextClosedEvent(context.getSourceApplicationContext()));
+            assertEquals(waits, tasks.mustWait());
+          } finally {
+            mayEnd.complete(true);
+          }
+        });
   }
 
   @ParameterizedTest
@@ -158,49 +154,47 @@ class RunningTasksTest {
   })
   void waitOfTwoSecondsLogsItsCauseOnce(boolean isScheduled, String cause) {
     (isScheduled ? runner.withBean(Nightly.class, () -> new Nightly(this::work)) : runner)
-        .run(
-            context -> {
-              if (!isScheduled) {
-                beginAsync(context);
-              }
-              begun.join();
-              var now = new AtomicLong();
-              var tasks = new RunningTasks(context, Duration.ofSeconds(3), now::get);
-              try (var log = new LoggedErrors(Level.INFO)) {
-                tasks.onApplicationEvent(new ContextClosedEvent(context));
-                now.set(Duration.ofSeconds(2).toNanos() - 1);
-                assertTrue(tasks.mustWait());
-                assertThat(log.all("talma.spring-tasks-timeout")).isEmpty();
+        .run(context -> {
+          if (!isScheduled) {
+            beginAsync(context);
+          }
+          begun.join();
+          var now = new AtomicLong();
+          var tasks = new RunningTasks(context, Duration.ofSeconds(3), now::get);
+          try (var log = new LoggedErrors(Level.INFO)) {
+            tasks.onApplicationEvent(new ContextClosedEvent(context));
+            now.set(Duration.ofSeconds(2).toNanos() - 1);
+            assertTrue(tasks.mustWait());
+            assertThat(log.all("talma.spring-tasks-timeout")).isEmpty();
 
-                now.incrementAndGet();
-                assertTrue(tasks.mustWait());
-                assertThat(log.all("talma.spring-tasks-timeout"))
-                    .singleElement()
-                    .asString()
-                    .contains(cause, "3000 ms");
+            now.incrementAndGet();
+            assertTrue(tasks.mustWait());
+            assertThat(log.all("talma.spring-tasks-timeout"))
+                .singleElement()
+                .asString()
+                .contains(cause, "3000 ms");
 
-                now.set(Duration.ofSeconds(3).toNanos() - 1);
-                assertTrue(tasks.mustWait());
-                now.incrementAndGet();
-                assertFalse(tasks.mustWait());
-                assertThat(log.all("talma.spring-tasks-timeout")).hasSize(1);
-              } finally {
-                mayEnd.complete(true);
-              }
-            });
+            now.set(Duration.ofSeconds(3).toNanos() - 1);
+            assertTrue(tasks.mustWait());
+            now.incrementAndGet();
+            assertFalse(tasks.mustWait());
+            assertThat(log.all("talma.spring-tasks-timeout")).hasSize(1);
+          } finally {
+            mayEnd.complete(true);
+          }
+        });
   }
 
   @Test
   void closeDoesNotWaitForAPausedPool() {
-    runner.run(
-        context -> {
-          var pool = context.getBean(ThreadPoolTaskExecutor.class);
-          pool.stop();
-          pool.execute(() -> {});
-          Await.until("a thread has the task", () -> pool.getActiveCount() == 1);
-          var tasks = new RunningTasks(context, timeoutOf(context), () -> 0);
-          tasks.onApplicationEvent(new ContextClosedEvent(context));
-          assertFalse(tasks.mustWait());
-        });
+    runner.run(context -> {
+      var pool = context.getBean(ThreadPoolTaskExecutor.class);
+      pool.stop();
+      pool.execute(() -> {});
+      Await.until("a thread has the task", () -> pool.getActiveCount() == 1);
+      var tasks = new RunningTasks(context, timeoutOf(context), () -> 0);
+      tasks.onApplicationEvent(new ContextClosedEvent(context));
+      assertFalse(tasks.mustWait());
+    });
   }
 }

@@ -110,9 +110,8 @@ class StoreTest {
         runner
             .withBean("first", DataSource.class, () -> source(H2))
             .withBean("second", DataSource.class, () -> source(sqlite));
-    several.run(
-        context ->
-            assertThat(context).getFailure().rootCause().hasMessageContaining("[first, second]"));
+    several.run(context ->
+        assertThat(context).getFailure().rootCause().hasMessageContaining("[first, second]"));
     several
         .withPropertyValues("talma.store.data-source=second")
         .run(context -> assertThat(switchOn(context)).isEqualTo(1));
@@ -138,9 +137,8 @@ class StoreTest {
     other.run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("H2"));
     other
         .withPropertyValues("talma.store.enabled=false")
-        .run(
-            context ->
-                assertThat(context).getFailure().rootCause().hasMessageContaining("has no store"));
+        .run(context ->
+            assertThat(context).getFailure().rootCause().hasMessageContaining("has no store"));
   }
 
   @Test

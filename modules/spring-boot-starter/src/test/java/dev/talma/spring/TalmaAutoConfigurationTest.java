@@ -36,19 +36,18 @@ class TalmaAutoConfigurationTest {
 
   @Test
   void settingsWithoutPropertiesAreTheDefaults() {
-    runner.run(
-        context -> {
-          assertThat(context).hasSingleBean(ActorSystem.class);
-          ActorSystem system = context.getBean(ActorSystem.class);
-          assertThat(system.name()).isEqualTo("application");
-          assertThat(system.settings())
-              .usingRecursiveComparison()
-              .isEqualTo(
-                  HiddenOptions.get()
-                      .withTransactionManager(
-                          SystemSettings.defaults(),
-                          HiddenOptions.get().transactionManager(system.settings()).orElseThrow()));
-        });
+    runner.run(context -> {
+      assertThat(context).hasSingleBean(ActorSystem.class);
+      ActorSystem system = context.getBean(ActorSystem.class);
+      assertThat(system.name()).isEqualTo("application");
+      assertThat(system.settings())
+          .usingRecursiveComparison()
+          .isEqualTo(
+              HiddenOptions.get()
+                  .withTransactionManager(
+                      SystemSettings.defaults(),
+                      HiddenOptions.get().transactionManager(system.settings()).orElseThrow()));
+    });
   }
 
   @Test
@@ -66,28 +65,25 @@ class TalmaAutoConfigurationTest {
             "talma.request-retention=4h")
         .withBean(TimeSource.class, () -> clock)
         .withUserConfiguration(Clock.class)
-        .run(
-            context -> {
-              ActorSystem system = context.getBean(ActorSystem.class);
-              assertThat(system.name()).isEqualTo("My-shop");
-              assertThat(system.settings())
-                  .usingRecursiveComparison()
-                  .isEqualTo(
-                      HiddenOptions.get()
-                          .withTransactionManager(
-                              SystemSettings.defaults(),
-                              HiddenOptions.get()
-                                  .transactionManager(system.settings())
-                                  .orElseThrow())
-                          .withWarmUp(false)
-                          .withAskTimeout(Duration.ofSeconds(1))
-                          .withStopTimeout(Duration.ofSeconds(2))
-                          .withShutdownTimeout(Duration.ofSeconds(3))
-                          .withLogContext(true)
-                          .withDefaultRetryLanes(false)
-                          .withRequestRetention(Duration.ofHours(4))
-                          .withTimeSource(clock));
-            });
+        .run(context -> {
+          ActorSystem system = context.getBean(ActorSystem.class);
+          assertThat(system.name()).isEqualTo("My-shop");
+          assertThat(system.settings())
+              .usingRecursiveComparison()
+              .isEqualTo(
+                  HiddenOptions.get()
+                      .withTransactionManager(
+                          SystemSettings.defaults(),
+                          HiddenOptions.get().transactionManager(system.settings()).orElseThrow())
+                      .withWarmUp(false)
+                      .withAskTimeout(Duration.ofSeconds(1))
+                      .withStopTimeout(Duration.ofSeconds(2))
+                      .withShutdownTimeout(Duration.ofSeconds(3))
+                      .withLogContext(true)
+                      .withDefaultRetryLanes(false)
+                      .withRequestRetention(Duration.ofHours(4))
+                      .withTimeSource(clock));
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -103,17 +99,16 @@ class TalmaAutoConfigurationTest {
   void actorAndServiceNeedEachOther() {
     runner
         .withUserConfiguration(Home.class)
-        .run(
-            context -> {
-              Alarm alarm = context.getBean(Alarm.class);
-              assertThat(alarm.devices.get("door").ask(new Device.SwitchOn())).isEqualTo(1);
-              assertThat(alarm.devices.get("door").ask(new Device.SwitchOn())).isEqualTo(2);
-              assertThat(alarm.lamps.get("door").ask(new Device.SwitchOn())).isEqualTo(1);
-              assertThat(alarm.started).containsExactly("door");
-              assertThat(context.getBean(ActorSystem.class).settings().types())
-                  .extracting(ActorType::name)
-                  .containsExactly("device", "lamp");
-            });
+        .run(context -> {
+          Alarm alarm = context.getBean(Alarm.class);
+          assertThat(alarm.devices.get("door").ask(new Device.SwitchOn())).isEqualTo(1);
+          assertThat(alarm.devices.get("door").ask(new Device.SwitchOn())).isEqualTo(2);
+          assertThat(alarm.lamps.get("door").ask(new Device.SwitchOn())).isEqualTo(1);
+          assertThat(alarm.started).containsExactly("door");
+          assertThat(context.getBean(ActorSystem.class).settings().types())
+              .extracting(ActorType::name)
+              .containsExactly("device", "lamp");
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -164,12 +159,11 @@ class TalmaAutoConfigurationTest {
   void beanThatTheSystemNeedsCannotCallTheSystem() {
     runner
         .withUserConfiguration(Circle.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageStartingWith("A bean calls the actor system while the system"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageStartingWith("A bean calls the actor system while the system"));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -249,9 +243,8 @@ class TalmaAutoConfigurationTest {
   void emptyPropertiesAreTheDefaults() {
     runner
         .withPropertyValues("spring.application.name=", "talma.name=", "talma.store.data-source=")
-        .run(
-            context ->
-                assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("application"));
+        .run(context ->
+            assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("application"));
   }
 
   @Test
@@ -268,12 +261,11 @@ class TalmaAutoConfigurationTest {
     runner
         .withBean("device", ActorType.class, Device::type)
         .withUserConfiguration(Own.class)
-        .run(
-            context -> {
-              assertThat(context).hasSingleBean(ActorSystem.class);
-              assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("own");
-              assertThat(Device.in(context).get("door").name()).isEqualTo("door");
-            });
+        .run(context -> {
+          assertThat(context).hasSingleBean(ActorSystem.class);
+          assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("own");
+          assertThat(Device.in(context).get("door").name()).isEqualTo("door");
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -289,46 +281,42 @@ class TalmaAutoConfigurationTest {
     runner
         .withBean(MeterRegistry.class, SimpleMeterRegistry::new)
         .withBean(OpenTelemetry.class, OpenTelemetry::noop)
-        .run(
-            context -> {
-              SystemSettings settings = context.getBean(ActorSystem.class).settings();
-              assertThat(settings.metrics()).containsInstanceOf(TalmaMetrics.class);
-              assertThat(settings.tracing()).containsInstanceOf(TalmaTracing.class);
-              assertThat(context.getBean(MeterRegistry.class).find("talma.actors.live").gauge())
-                  .isNotNull();
-            });
+        .run(context -> {
+          SystemSettings settings = context.getBean(ActorSystem.class).settings();
+          assertThat(settings.metrics()).containsInstanceOf(TalmaMetrics.class);
+          assertThat(settings.tracing()).containsInstanceOf(TalmaTracing.class);
+          assertThat(context.getBean(MeterRegistry.class).find("talma.actors.live").gauge())
+              .isNotNull();
+        });
   }
 
   @Test
   void contextCanStopAndStartAgain() {
     runner
         .withBean("device", ActorType.class, Device::type)
-        .run(
-            context -> {
-              ActorSystem system = context.getBean(ActorSystem.class);
-              var devices = Device.in(context);
-              var door = devices.get("door");
-              context.stop();
-              assertThat(system.isTerminated()).isTrue();
-              assertThat(door.isAlive()).isFalse();
-              context.start();
-              assertThat(system.isTerminated()).isFalse();
-              assertThat(devices.get("door").isAlive()).isTrue();
-            });
+        .run(context -> {
+          ActorSystem system = context.getBean(ActorSystem.class);
+          var devices = Device.in(context);
+          var door = devices.get("door");
+          context.stop();
+          assertThat(system.isTerminated()).isTrue();
+          assertThat(door.isAlive()).isFalse();
+          context.start();
+          assertThat(system.isTerminated()).isFalse();
+          assertThat(devices.get("door").isAlive()).isTrue();
+        });
   }
 
   @Test
   void actorCanCloseApplication() {
-    runner.run(
-        context -> {
-          ActorSystem system = context.getBean(ActorSystem.class);
-          ActorRef<Object> _ =
-              system.spawn(
-                  (mailbox, _) -> {
-                    context.close();
-                  });
-          assertThat(system.awaitTermination(Duration.ofSeconds(30))).isTrue();
-        });
+    runner.run(context -> {
+      ActorSystem system = context.getBean(ActorSystem.class);
+      ActorRef<Object> _ =
+          system.spawn((mailbox, _) -> {
+            context.close();
+          });
+      assertThat(system.awaitTermination(Duration.ofSeconds(30))).isTrue();
+    });
   }
 
   @Test
@@ -337,11 +325,10 @@ class TalmaAutoConfigurationTest {
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withClassLoader(new FilteredClassLoader(Cluster.class.getPackageName()))
         .withPropertyValues("talma.cluster.seeds=node-1:8001")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("need the artifact talma-cluster"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("need the artifact talma-cluster"));
   }
 }

@@ -190,36 +190,30 @@ class TransactionalTest {
   void sendArrivesFromEachPhase(String manager, boolean isInMemory, boolean autoCommit)
       throws SQLException {
     runner(manager, isInMemory, pool(autoCommit))
-        .run(
-            context -> {
-              Shop shop = context.getBean(Shop.class);
-              var joined =
-                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-              var fresh = new TransactionTemplate(joined.getTransactionManager());
-              fresh.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-              joined.executeWithoutResult(
-                  _ ->
-                      TransactionSynchronizationManager.registerSynchronization(
-                          new InEachPhase(shop)));
-              Runnable listener =
-                  () -> {
-                    shop.sendOnly("4");
-                    fresh.executeWithoutResult(
-                        status -> {
-                          shop.sendOnly("never");
-                          status.setRollbackOnly();
-                        });
-                    joined.executeWithoutResult(_ -> shop.sendOnly("5"));
-                  };
-              joined.executeWithoutResult(_ -> context.publishEvent(listener));
-              joined.executeWithoutResult(
-                  status -> {
-                    shop.sendOnly("never");
-                    context.publishEvent((Runnable) () -> shop.sendOnly("6"));
-                    status.setRollbackOnly();
-                  });
-              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 3 4 5 6 "));
-            });
+        .run(context -> {
+          Shop shop = context.getBean(Shop.class);
+          var joined = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+          var fresh = new TransactionTemplate(joined.getTransactionManager());
+          fresh.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+          joined.executeWithoutResult(_ ->
+              TransactionSynchronizationManager.registerSynchronization(new InEachPhase(shop)));
+          Runnable listener =
+              () -> {
+                shop.sendOnly("4");
+                fresh.executeWithoutResult(status -> {
+                  shop.sendOnly("never");
+                  status.setRollbackOnly();
+                });
+                joined.executeWithoutResult(_ -> shop.sendOnly("5"));
+              };
+          joined.executeWithoutResult(_ -> context.publishEvent(listener));
+          joined.executeWithoutResult(status -> {
+            shop.sendOnly("never");
+            context.publishEvent((Runnable) () -> shop.sendOnly("6"));
+            status.setRollbackOnly();
+          });
+          Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 3 4 5 6 "));
+        });
   }
 
   @ParameterizedTest
@@ -231,36 +225,29 @@ class TransactionalTest {
     var other = new JdbcTransactionManager(TestPostgres.newSchema());
     runner(manager, false, source)
         .withBean("other", JdbcTransactionManager.class, () -> other)
-        .run(
-            context -> {
-              Shop shop = context.getBean(Shop.class);
-              var reading =
-                  new TransactionTemplate(
-                      context.getBean("transactionManager", PlatformTransactionManager.class));
-              reading.setReadOnly(true);
-              assertThatThrownBy(() -> reading.executeWithoutResult(_ -> shop.sendOnly("x")))
-                  .hasMessageContaining("read-only");
-              new TransactionTemplate(other)
-                  .executeWithoutResult(
-                      _ -> {
-                        String item =
-                            JdbcClient.create(source)
-                                .sql("select 'x'")
-                                .query(String.class)
-                                .single();
-                        assertThatThrownBy(() -> shop.sendOnly(item))
-                            .hasMessageContaining("does not use the DataSource");
-                      });
-              var noBean = new TransactionTemplate(new JdbcTransactionManager(source));
-              assertThatThrownBy(
-                      () ->
-                          noBean.executeWithoutResult(
-                              _ ->
-                                  TransactionSynchronizationManager.registerSynchronization(
-                                      new InEachPhase(shop))))
-                  .hasMessageContaining("may have ended");
-              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 "));
-            });
+        .run(context -> {
+          Shop shop = context.getBean(Shop.class);
+          var reading =
+              new TransactionTemplate(
+                  context.getBean("transactionManager", PlatformTransactionManager.class));
+          reading.setReadOnly(true);
+          assertThatThrownBy(() -> reading.executeWithoutResult(_ -> shop.sendOnly("x")))
+              .hasMessageContaining("read-only");
+          new TransactionTemplate(other)
+              .executeWithoutResult(_ -> {
+                String item =
+                    JdbcClient.create(source).sql("select 'x'").query(String.class).single();
+                assertThatThrownBy(() -> shop.sendOnly(item))
+                    .hasMessageContaining("does not use the DataSource");
+              });
+          var noBean = new TransactionTemplate(new JdbcTransactionManager(source));
+          assertThatThrownBy(() ->
+                  noBean.executeWithoutResult(_ ->
+                      TransactionSynchronizationManager.registerSynchronization(
+                          new InEachPhase(shop))))
+              .hasMessageContaining("may have ended");
+          Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 "));
+        });
   }
 
   /// A test's proxy throws for the methods that it does not know.
@@ -281,13 +268,12 @@ class TransactionalTest {
             Proxy.newProxyInstance(
                 Store.class.getClassLoader(), new Class<?>[] {Store.class}, forward);
     runner("jdbc", source, settings -> settings.withStore(proxy))
-        .run(
-            context -> {
-              Shop shop = context.getBean(Shop.class);
-              assertThat(shop.read()).isEmpty();
-              shop.sell("tea");
-              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea "));
-            });
+        .run(context -> {
+          Shop shop = context.getBean(Shop.class);
+          assertThat(shop.read()).isEmpty();
+          shop.sell("tea");
+          Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea "));
+        });
   }
 
   @ParameterizedTest
@@ -296,24 +282,19 @@ class TransactionalTest {
   void messageSharesTheFateOfTheRows(String manager, boolean isInMemory) throws SQLException {
     DataSource source = TestPostgres.newSchema();
     runner(manager, isInMemory, source)
-        .run(
-            context -> {
-              Shop shop = context.getBean(Shop.class);
-              shop.sell("tea");
-              assertThatThrownBy(() -> shop.sell("broken")).hasMessage("broken");
-              assertThatThrownBy(() -> shop.sell("tea"))
-                  .hasMessageContaining("duplicate key"); // JPA: at the commit
-              assertThatThrownBy(() -> shop.sendOnly("loose"))
-                  .hasMessageContaining("@Transactional");
-              shop.sell("milk");
-              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea milk "));
-              assertThat(
-                      JdbcClient.create(source)
-                          .sql("select item from sale")
-                          .query(String.class)
-                          .list())
-                  .containsExactlyInAnyOrder("tea", "milk");
-            });
+        .run(context -> {
+          Shop shop = context.getBean(Shop.class);
+          shop.sell("tea");
+          assertThatThrownBy(() -> shop.sell("broken")).hasMessage("broken");
+          assertThatThrownBy(() -> shop.sell("tea"))
+              .hasMessageContaining("duplicate key"); // JPA: at the commit
+          assertThatThrownBy(() -> shop.sendOnly("loose")).hasMessageContaining("@Transactional");
+          shop.sell("milk");
+          Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea milk "));
+          assertThat(
+                  JdbcClient.create(source).sql("select item from sale").query(String.class).list())
+              .containsExactlyInAnyOrder("tea", "milk");
+        });
   }
 
   @Test
@@ -330,31 +311,27 @@ class TransactionalTest {
         .withBean(DataSource.class, () -> pool)
         .withBean(ActorType.class, () -> type)
         .withPropertyValues("talma.cluster.enabled=false")
-        .run(
-            context -> {
-              ActorSystem system = context.getBean(ActorSystem.class);
-              var transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
-              for (int i = 0; i < 50; i++) {
-                transaction.executeWithoutResult(
-                    _ -> {
-                      String item =
-                          JdbcClient.create(pool)
-                              .sql("select 'x' from talma_epoch")
-                              .query(String.class)
-                              .single();
-                      system.actor(type, "busy").send(new Till.Sold(item));
-                      Transactions.of(system)
-                          .send(
-                              context.getBean(CurrentTransaction.class).connection(),
-                              type,
-                              "1",
-                              new Till.Sold(item));
-                    });
-              }
-              Await.untilPasses(
-                  () ->
-                      assertThat(system.actor(type, "1").ask(new Till.Read()))
-                          .isEqualTo("x ".repeat(50)));
+        .run(context -> {
+          ActorSystem system = context.getBean(ActorSystem.class);
+          var transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
+          for (int i = 0; i < 50; i++) {
+            transaction.executeWithoutResult(_ -> {
+              String item =
+                  JdbcClient.create(pool)
+                      .sql("select 'x' from talma_epoch")
+                      .query(String.class)
+                      .single();
+              system.actor(type, "busy").send(new Till.Sold(item));
+              Transactions.of(system)
+                  .send(
+                      context.getBean(CurrentTransaction.class).connection(),
+                      type,
+                      "1",
+                      new Till.Sold(item));
             });
+          }
+          Await.untilPasses(() ->
+              assertThat(system.actor(type, "1").ask(new Till.Read())).isEqualTo("x ".repeat(50)));
+        });
   }
 }

@@ -100,11 +100,10 @@ class TransactionalWorkflowTest {
         .withBean(Orders.class)
         .withBean(Limit.class, () -> LINES)
         .withBean(WorkflowType.class, () -> type)
-        .run(
-            context -> {
-              code = (input, flow) -> context.getBean(Orders.class).run(body, input, flow);
-              scenario.run(context.getBean(ActorSystem.class));
-            });
+        .run(context -> {
+          code = (input, flow) -> context.getBean(Orders.class).run(body, input, flow);
+          scenario.run(context.getBean(ActorSystem.class));
+        });
   }
 
   private void insert(String id) {
@@ -333,10 +332,9 @@ class TransactionalWorkflowTest {
     Workflow.Undo<Object> refund =
         (_, _) ->
             new TransactionTemplate(manager)
-                .executeWithoutResult(
-                    _ -> {
-                      throw new NothingToUndoException("no such payment", Duration.ofMillis(300));
-                    });
+                .executeWithoutResult(_ -> {
+                  throw new NothingToUndoException("no such payment", Duration.ofMillis(300));
+                });
     inTransaction(
         (_, flow) -> {
           try {

@@ -29,9 +29,8 @@ class TypedValuesTest {
   @CsvSource({"yes,true", "1,true", "'true ',true", "ON,true", "no,false", "'false ',false"})
   void switchOfClusterIsReadAsMeant(String value, boolean isOn) {
     with("talma.cluster.enabled", value)
-        .run(
-            context ->
-                assertThat(context.getBean(ActorSystem.class) instanceof Cluster).isEqualTo(isOn));
+        .run(context ->
+            assertThat(context.getBean(ActorSystem.class) instanceof Cluster).isEqualTo(isOn));
   }
 
   @ParameterizedTest
@@ -67,10 +66,9 @@ class TypedValuesTest {
   @Test
   void largeNumberWithoutUnitMeansMilliseconds() {
     with("talma.ask-timeout", "500")
-        .run(
-            context ->
-                assertThat(context.getBean(ActorSystem.class).settings().askTimeout())
-                    .isEqualTo(Duration.ofMillis(500)));
+        .run(context ->
+            assertThat(context.getBean(ActorSystem.class).settings().askTimeout())
+                .isEqualTo(Duration.ofMillis(500)));
   }
 
   @Test

@@ -17,16 +17,15 @@ class UnfinishedWorkTest {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withPropertyValues("talma.cluster.enabled=false", "talma.stop-timeout=200ms")
-        .run(
-            context -> {
-              ActorSystem system = context.getBean(ActorSystem.class);
-              system
-                  .spawn(Actor.<String>handler(() -> (_, _) -> new CountDownLatch(1).await()))
-                  .send("hang");
+        .run(context -> {
+          ActorSystem system = context.getBean(ActorSystem.class);
+          system
+              .spawn(Actor.<String>handler(() -> (_, _) -> new CountDownLatch(1).await()))
+              .send("hang");
 
-              context.getBean(SystemLifecycle.class).stop();
+          context.getBean(SystemLifecycle.class).stop();
 
-              assertThat(system.isTerminated()).isTrue();
-            });
+          assertThat(system.isTerminated()).isTrue();
+        });
   }
 }

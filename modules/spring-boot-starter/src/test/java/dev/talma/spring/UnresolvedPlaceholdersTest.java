@@ -34,13 +34,12 @@ class UnresolvedPlaceholdersTest {
   void usedPropertyStopsTheStartWithoutShowingItsValue(String property, String feature) {
     runner
         .withPropertyValues(feature + "=true", property + "=hidden-${UNSET_VARIABLE}")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll(property.replace("[0]", ""), "${UNSET_VARIABLE}")
-                    .hasMessageNotContaining("hidden"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(property.replace("[0]", ""), "${UNSET_VARIABLE}")
+                .hasMessageNotContaining("hidden"));
   }
 
   @Test

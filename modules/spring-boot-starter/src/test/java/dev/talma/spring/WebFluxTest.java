@@ -64,25 +64,24 @@ class WebFluxTest {
         .withPropertyValues("talma.cluster.enabled=false")
         .withBean("device", ActorType.class, Device::type)
         .withBean(Home.class)
-        .run(
-            context -> {
-              WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
-              client.get().uri("/on").exchange().expectBody(Integer.class).isEqualTo(1);
-              client.get().uri("/late").exchange().expectStatus().isEqualTo(504);
-              client.get().uri("/unknown").exchange().expectStatus().isNotFound();
+        .run(context -> {
+          WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
+          client.get().uri("/on").exchange().expectBody(Integer.class).isEqualTo(1);
+          client.get().uri("/late").exchange().expectStatus().isEqualTo(504);
+          client.get().uri("/unknown").exchange().expectStatus().isNotFound();
 
-              CompletableFuture<String> news =
-                  client
-                      .get()
-                      .uri("/news")
-                      .accept(MediaType.TEXT_EVENT_STREAM)
-                      .exchange()
-                      .returnResult(String.class)
-                      .getResponseBody()
-                      .doOnNext(_ -> context.stop())
-                      .last()
-                      .toFuture();
-              assertThat(news).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("open");
-            });
+          CompletableFuture<String> news =
+              client
+                  .get()
+                  .uri("/news")
+                  .accept(MediaType.TEXT_EVENT_STREAM)
+                  .exchange()
+                  .returnResult(String.class)
+                  .getResponseBody()
+                  .doOnNext(_ -> context.stop())
+                  .last()
+                  .toFuture();
+          assertThat(news).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("open");
+        });
   }
 }

@@ -149,13 +149,12 @@ public final class Rehearsal {
   /// @throws IllegalStateException if the tables need a later version of Talma
   public RehearsalReport run() {
     AtomicLong logged = new AtomicLong(System.nanoTime());
-    return run(
-        soFar -> {
-          if (System.nanoTime() - logged.get() >= LOG_PERIOD.toNanos()) {
-            logged.set(System.nanoTime());
-            LOG.info("The rehearsal goes on. {}", soFar.summary());
-          }
-        });
+    return run(soFar -> {
+      if (System.nanoTime() - logged.get() >= LOG_PERIOD.toNanos()) {
+        logged.set(System.nanoTime());
+        LOG.info("The rehearsal goes on. {}", soFar.summary());
+      }
+    });
   }
 
   /// As [#run()], with a listener in place of the log.

@@ -121,10 +121,9 @@ class AgedStoreTest {
         large.entrySet().stream()
             // an index gets one more level, and the rows of a result lie on more pages
             .filter(it -> it.getValue() > 2 * small.getOrDefault(it.getKey(), 0.0) + 20)
-            .map(
-                it ->
-                    "%n%.0f buffers, not %.0f, %s"
-                        .formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
+            .map(it ->
+                "%n%.0f buffers, not %.0f, %s"
+                    .formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
             .sorted()
             .toList());
   }

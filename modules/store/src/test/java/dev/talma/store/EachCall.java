@@ -401,7 +401,8 @@ final class EachCall implements References {
         select * from talma_workflows where type = 'flow' and phase in ('STUCK', 'FAILED')
         select * from talma_workflows where type = 'flow' and name > 'n0001000' and name <= 'n0001010' order by name
         select * from (values ('n0000007'), ('n0000008')) as o(id) join lateral (select * from talma_workflows where type = 'flow' and name = id limit 1) as w on true
-        select * from (values ('n0000007'), ('n0000008')) as o(id) left join lateral (select * from talma_workflows where type = 'flow' and name = id limit 1) as w on true""";
+        select * from (values ('n0000007'), ('n0000008')) as o(id) left join lateral (select * from talma_workflows where type = 'flow' and name = id limit 1) as w on true\
+        """;
     try (Connection connection = source.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("set jit = off");

@@ -156,14 +156,13 @@ class LoadContractTest extends OnEachStore {
       Random random = new Random(owner);
       owners.add(
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    try {
-                      fight(random, accepted);
-                    } catch (Throwable e) {
-                      failures.add(e);
-                    }
-                  }));
+              .start(() -> {
+                try {
+                  fight(random, accepted);
+                } catch (Throwable e) {
+                  failures.add(e);
+                }
+              }));
     }
     for (Thread owner : owners) {
       owner.join();

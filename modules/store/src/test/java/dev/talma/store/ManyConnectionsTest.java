@@ -89,12 +89,11 @@ class ManyConnectionsTest extends StoreFixture {
     var isOver = new AtomicBoolean();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < 20; i++) {
-        threads.execute(
-            () -> {
-              while (!isOver.get()) {
-                List<?> _ = list();
-              }
-            });
+        threads.execute(() -> {
+          while (!isOver.get()) {
+            List<?> _ = list();
+          }
+        });
       }
       try {
         Await.until(
@@ -121,21 +120,19 @@ class ManyConnectionsTest extends StoreFixture {
   @Test
   void storeDoesNotWarnOfAPoolThatIsLargeEnough() throws SQLException {
     var borrowed = new AtomicInteger();
-    pool.setMetricsTrackerFactory(
-        (_, _) ->
-            new IMetricsTracker() {
-              @Override
-              public void recordConnectionAcquiredNanos(long nanos) {
-                borrowed.incrementAndGet();
-              }
-            });
+    pool.setMetricsTrackerFactory((_, _) ->
+        new IMetricsTracker() {
+          @Override
+          public void recordConnectionAcquiredNanos(long nanos) {
+            borrowed.incrementAndGet();
+          }
+        });
     pool.setMaximumPoolSize(20);
     try (var log = new LoggedErrors(Level.WARN)) {
-      besideEightBlockedLists(
-          () -> {
-            int before = borrowed.get();
-            Await.until("several exchanges of connections", () -> borrowed.get() > before + 4);
-          });
+      besideEightBlockedLists(() -> {
+        int before = borrowed.get();
+        Await.until("several exchanges of connections", () -> borrowed.get() > before + 4);
+      });
       assertEquals(List.of(), log.all(EXHAUSTED));
     }
   }

@@ -149,10 +149,9 @@ class PostgresStoreTest extends DatabaseContract {
     List<Store> stores = IntStream.range(0, 8).mapToObj(_ -> open()).toList();
     List<CompletableFuture<Long>> epochs =
         stores.stream()
-            .map(
-                each ->
-                    CompletableFuture.supplyAsync(
-                        () -> each.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst().epoch()))
+            .map(each ->
+                CompletableFuture.supplyAsync(
+                    () -> each.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst().epoch()))
             .toList();
     assertEquals(8, epochs.stream().map(CompletableFuture::join).distinct().count());
     stores.forEach(Store::close);

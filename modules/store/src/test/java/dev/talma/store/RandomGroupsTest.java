@@ -52,9 +52,8 @@ class RandomGroupsTest {
   /// The names need escapes in arrays, in JSON, and in the placeholders of the driver.
   private static final List<ActorId> ACTORS =
       TYPES.stream()
-          .flatMap(
-              type ->
-                  IntStream.range(0, 9).mapToObj(i -> new ActorId(type, "{\"é\\ ?$rows,'\0" + i)))
+          .flatMap(type ->
+              IntStream.range(0, 9).mapToObj(i -> new ActorId(type, "{\"é\\ ?$rows,'\0" + i)))
           .toList();
 
   private final Random random = new Random(SEED);
@@ -215,9 +214,8 @@ class RandomGroupsTest {
   }
 
   private static void assertSame(Map<String, Object> model, Map<String, Object> tested, Object of) {
-    model.forEach(
-        (part, value) ->
-            assertEquals(value, tested.get(part), part + " of " + of + ", -Dtalma.seed=" + SEED));
+    model.forEach((part, value) ->
+        assertEquals(value, tested.get(part), part + " of " + of + ", -Dtalma.seed=" + SEED));
   }
 
   private List<Outcome> commitGroup(int number, Side model, Side tested) {
@@ -226,10 +224,9 @@ class RandomGroupsTest {
     // A second load of a workflow without a change is left out: on PostgreSQL, it fences nobody.
     List<ActorId> loads =
         actors.stream()
-            .filter(
-                it ->
-                    !revisions.containsKey(it)
-                        || (lastStored.containsKey(it) && random.nextInt(5) == 0))
+            .filter(it ->
+                !revisions.containsKey(it)
+                    || (lastStored.containsKey(it) && random.nextInt(5) == 0))
             .toList();
     if (!loads.isEmpty()) {
       assertEquals(model.load(loads), tested.load(loads), where);

@@ -44,9 +44,9 @@ class SqliteStoreTest extends DatabaseContract {
   @Override
   String refuseBadStates() {
     return """
-        create trigger no_bad_states before update on talma_state when new.body = '"bad"'
-        begin select raise(abort, 'this state is bad'); end\
-        """;
+    create trigger no_bad_states before update on talma_state when new.body = '"bad"'
+    begin select raise(abort, 'this state is bad'); end\
+    """;
   }
 
   private static String refusal(Path file) {
@@ -136,17 +136,16 @@ class SqliteStoreTest extends DatabaseContract {
   }
 
   private static CompletableFuture<Store.Outcome> changeOften(Store node, String name) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          ActorId actor = new ActorId("t", name);
-          Loaded loaded = node.load(List.of(actor), NOW, ALL_MESSAGES).getFirst();
-          Store.Outcome outcome = new Store.Outcome.Stored();
-          for (int i = 1; i <= 50 && outcome instanceof Store.Outcome.Stored; i++) {
-            Draft change = Draft.after(actor, loaded, i).state("" + i);
-            outcome = commitAll(node, List.of(change.change())).getFirst();
-          }
-          return outcome;
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      ActorId actor = new ActorId("t", name);
+      Loaded loaded = node.load(List.of(actor), NOW, ALL_MESSAGES).getFirst();
+      Store.Outcome outcome = new Store.Outcome.Stored();
+      for (int i = 1; i <= 50 && outcome instanceof Store.Outcome.Stored; i++) {
+        Draft change = Draft.after(actor, loaded, i).state("" + i);
+        outcome = commitAll(node, List.of(change.change())).getFirst();
+      }
+      return outcome;
+    });
   }
 
   @Test

@@ -19,14 +19,13 @@ final class ClockAdvancer implements AutoCloseable {
     ClockAdvancer advancer = new ClockAdvancer();
     Thread.ofVirtual()
         .name("talma-clock-advancer")
-        .start(
-            () -> {
-              Duration wait = patience;
-              while (!advancer.awaitClosed(wait)) {
-                time.advance(increment);
-                wait = BETWEEN_MOVES;
-              }
-            });
+        .start(() -> {
+          Duration wait = patience;
+          while (!advancer.awaitClosed(wait)) {
+            time.advance(increment);
+            wait = BETWEEN_MOVES;
+          }
+        });
     return advancer;
   }
 

@@ -76,16 +76,15 @@ public final class EventLog<E extends SystemEvent> {
     try {
       return unclaimed
           .take(fits, deadline)
-          .orElseThrow(
-              () ->
-                  context.failure(
-                      "Expected a %s: %s\n  but none came for %s%s"
-                              .formatted(
-                                  what,
-                                  description,
-                                  deadline.soFar(),
-                                  ValueFormatter.line("others", texts(unclaimed.items())))
-                          + WaitDeadline.ADVICE));
+          .orElseThrow(() ->
+              context.failure(
+                  "Expected a %s: %s\n  but none came for %s%s"
+                          .formatted(
+                              what,
+                              description,
+                              deadline.soFar(),
+                              ValueFormatter.line("others", texts(unclaimed.items())))
+                      + WaitDeadline.ADVICE));
     } catch (InterruptedException e) {
       throw context.interrupted("waiting for a " + what, e);
     }

@@ -186,11 +186,10 @@ public final class ExportedWork {
     return system.settings().types().stream()
         .filter(it -> it.name().equals(type))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "The export %s needs the type \"%s\". Name it in withTypes"
-                        .formatted(file, PlainText.of(type))));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "The export %s needs the type \"%s\". Name it in withTypes"
+                    .formatted(file, PlainText.of(type))));
   }
 
   private List<RowStore.Update> rows(ActorType<?> type) {

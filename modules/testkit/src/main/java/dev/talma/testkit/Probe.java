@@ -256,11 +256,9 @@ public final class Probe<M> {
     WaitDeadline deadline = WaitDeadline.atMost(duration);
     reader
         .next(deadline)
-        .ifPresent(
-            got -> {
-              throw reader.failure(
-                  "expected nothing, but got " + got + " after " + deadline.soFar());
-            });
+        .ifPresent(got -> {
+          throw reader.failure("expected nothing, but got " + got + " after " + deadline.soFar());
+        });
   }
 
   private void requireNothing(String when) {
@@ -321,11 +319,10 @@ public final class Probe<M> {
     return (ReplyTo<R>)
         actor
             .replyTo(request)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "Probe \"%s\" has no unanswered request %s"
-                            .formatted(self.name(), ValueFormatter.of(request))));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "Probe \"%s\" has no unanswered request %s"
+                        .formatted(self.name(), ValueFormatter.of(request))));
   }
 
   /// From now on, the probe answers each request of a type as soon as the request arrives. The test

@@ -51,24 +51,23 @@ final class ProbeActor {
   private record Answer(Class<?> type, Function<Object, ?> function) {}
 
   Actor<Object> actor() {
-    return Actor.handler(
-        () ->
-            new Handler<>() {
-              @Override
-              public void init(Context<Object> ctx) {
-                BehaviourContext.of(ctx).onSignal(signals::add);
-                ctx.trapExits();
-              }
+    return Actor.handler(() ->
+        new Handler<>() {
+          @Override
+          public void init(Context<Object> ctx) {
+            BehaviourContext.of(ctx).onSignal(signals::add);
+            ctx.trapExits();
+          }
 
-              @Override
-              public void handle(Object message, Context<Object> ctx) throws Exception {
-                switch (message) {
-                  case Command command -> command.run(ctx);
-                  case Crash(Exception cause) -> throw cause;
-                  default -> arrived(message, ctx);
-                }
-              }
-            });
+          @Override
+          public void handle(Object message, Context<Object> ctx) throws Exception {
+            switch (message) {
+              case Command command -> command.run(ctx);
+              case Crash(Exception cause) -> throw cause;
+              default -> arrived(message, ctx);
+            }
+          }
+        });
   }
 
   /// Runs an action in the actor, and waits until the action has ended. If the action throws an

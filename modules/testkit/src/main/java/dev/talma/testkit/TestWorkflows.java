@@ -134,9 +134,8 @@ public final class TestWorkflows {
               return true;
             }
             List<WorkflowStatus> before = statuses(workflow, awaited);
-            next.ifPresent(
-                time ->
-                    system.advanceUntil(time, () -> !statuses(workflow, awaited).equals(before)));
+            next.ifPresent(time ->
+                system.advanceUntil(time, () -> !statuses(workflow, awaited).equals(before)));
             return next.isPresent();
           });
     }

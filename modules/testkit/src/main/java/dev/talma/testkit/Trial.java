@@ -173,11 +173,10 @@ public final class Trial {
   /// @param code what your endpoint does for one request
   public void submit(Consumer<ActorSystem> code) {
     Done _ =
-        request(
-            system -> {
-              code.accept(system);
-              return Done.DONE;
-            });
+        request(system -> {
+          code.accept(system);
+          return Done.DONE;
+        });
   }
 
   private <T extends @Nullable Object> T insist(Function<ActorSystem, T> code) {
@@ -214,13 +213,12 @@ public final class Trial {
         || causes.stream()
             .filter(TalmaException.class::isInstance)
             .limit(1)
-            .anyMatch(
-                cause ->
-                    switch (cause) {
-                      case RequestFailedException _, NotAnsweredException _ -> false;
-                      case AskException _, StoreException _ -> true;
-                      default -> false;
-                    });
+            .anyMatch(cause ->
+                switch (cause) {
+                  case RequestFailedException _, NotAnsweredException _ -> false;
+                  case AskException _, StoreException _ -> true;
+                  default -> false;
+                });
   }
 
   /// Runs clients side by side, and waits for their end. An exception of a client fails the trial.

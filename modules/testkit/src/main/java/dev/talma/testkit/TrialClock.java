@@ -166,17 +166,16 @@ final class TrialClock implements TimeSource {
     Thread thread =
         Thread.ofVirtual()
             .name(name)
-            .unstarted(
-                () -> {
-                  try {
-                    task.run();
-                  } catch (Throwable thrown) {
-                    fail(thrown);
-                  }
-                  end.complete(Done.DONE);
-                  changes.incrementAndGet();
-                  load.remove(Thread.currentThread());
-                });
+            .unstarted(() -> {
+              try {
+                task.run();
+              } catch (Throwable thrown) {
+                fail(thrown);
+              }
+              end.complete(Done.DONE);
+              changes.incrementAndGet();
+              load.remove(Thread.currentThread());
+            });
     load.add(thread);
     thread.start();
     return end;

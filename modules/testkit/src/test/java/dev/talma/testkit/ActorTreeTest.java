@@ -33,11 +33,12 @@ class ActorTreeTest {
 
     assertEquals(
         """
-            /             scope, idle
-            ├─ shop       loop, running, 3 waiting, 1 restart
-            │  ├─ cart-7  handler, idle, 2 restarts
-            │  └─ till    handler, stopping
-            └─ probe-1    handler, idle""",
+        /             scope, idle
+        ├─ shop       loop, running, 3 waiting, 1 restart
+        │  ├─ cart-7  handler, idle, 2 restarts
+        │  └─ till    handler, stopping
+        └─ probe-1    handler, idle\
+        """,
         ActorTree.of(top).stripIndent());
   }
 

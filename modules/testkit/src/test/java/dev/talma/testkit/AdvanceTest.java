@@ -55,22 +55,21 @@ class AdvanceTest {
   void everyTickOfLongTimeIsHandled() {
     system.spawn(
         "ticker",
-        Actor.<String>handler(
-            () ->
-                new Handler<>() {
-                  private int ticks;
+        Actor.<String>handler(() ->
+            new Handler<>() {
+              private int ticks;
 
-                  @Override
-                  public void init(Context<String> ctx) {
-                    ctx.scheduleEvery("tick", SECOND);
-                  }
+              @Override
+              public void init(Context<String> ctx) {
+                ctx.scheduleEvery("tick", SECOND);
+              }
 
-                  @Override
-                  public void handle(String message, Context<String> ctx) {
-                    ticks++;
-                    probe.ref().send(message + " " + ticks);
-                  }
-                }));
+              @Override
+              public void handle(String message, Context<String> ctx) {
+                ticks++;
+                probe.ref().send(message + " " + ticks);
+              }
+            }));
 
     system.advance(Duration.ofMinutes(10));
 
@@ -102,13 +101,12 @@ class AdvanceTest {
   @Test
   void receiveTimesOut() {
     for (int round = 0; round < 200; round++) {
-      system.<String>spawn(
-          (mailbox, ctx) -> {
-            Optional<String> message = mailbox.poll(SECOND);
-            probe.ref().send(message.orElse("timeout"));
-            message = mailbox.poll(SECOND);
-            probe.ref().send(message.orElse("second timeout"));
-          });
+      system.<String>spawn((mailbox, ctx) -> {
+        Optional<String> message = mailbox.poll(SECOND);
+        probe.ref().send(message.orElse("timeout"));
+        message = mailbox.poll(SECOND);
+        probe.ref().send(message.orElse("second timeout"));
+      });
 
       system.advance(SECOND.minusNanos(1));
       assertEquals(List.of(), probe.drain());
@@ -202,12 +200,11 @@ class AdvanceTest {
       Actor<String> actor =
           loop
               ? script.inFrontOf(TestSystemTest.echo(probe))
-              : Actor.handler(
-                  () ->
-                      (message, ctx) -> {
-                        script.step();
-                        probe.ref().send(message);
-                      });
+              : Actor.handler(() ->
+                  (message, ctx) -> {
+                    script.step();
+                    probe.ref().send(message);
+                  });
       ActorRef<String> ref =
           system.spawn(
               actor.supervised(

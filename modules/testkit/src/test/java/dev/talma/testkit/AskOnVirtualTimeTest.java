@@ -107,12 +107,11 @@ class AskOnVirtualTimeTest {
     var worker =
         system.spawn(
             "worker",
-            Actor.<Question>handler(
-                () ->
-                    (question, ctx) -> {
-                      gate.pass();
-                      ctx.reply(question, "done");
-                    }));
+            Actor.<Question>handler(() ->
+                (question, ctx) -> {
+                  gate.pass();
+                  ctx.reply(question, "done");
+                }));
 
     var answer = inThread(worker);
     gate.awaitArrival();
@@ -162,14 +161,13 @@ class AskOnVirtualTimeTest {
   private static CompletableFuture<String> inThread(ActorRef<Question> ref) {
     CompletableFuture<String> answer = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                answer.complete(ref.ask(new Question()));
-              } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            answer.complete(ref.ask(new Question()));
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
     return answer;
   }
 }

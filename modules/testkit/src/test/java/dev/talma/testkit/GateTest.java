@@ -77,11 +77,10 @@ class GateTest {
     var patient = Gate.closed("yard", Duration.ofHours(1));
     patient.open();
     var watch =
-        new FutureTask<>(
-            () -> {
-              patient.awaitPassed(1);
-              return null;
-            });
+        new FutureTask<>(() -> {
+          patient.awaitPassed(1);
+          return null;
+        });
     Thread watcher = Thread.ofVirtual().start(watch);
     Await.until("it waits", () -> watcher.getState() == Thread.State.TIMED_WAITING);
 
@@ -171,12 +170,11 @@ class GateTest {
   void testSeesWritesMadeBeforeArrival() throws InterruptedException, ExecutionException {
     int[] plain = new int[1];
     var visitor =
-        run(
-            () -> {
-              plain[0] = 1;
-              gate.pass();
-              return plain[0];
-            });
+        run(() -> {
+          plain[0] = 1;
+          gate.pass();
+          return plain[0];
+        });
     gate.awaitArrival();
     assertEquals(1, plain[0]);
     plain[0] = 2;
@@ -186,12 +184,11 @@ class GateTest {
   }
 
   private FutureTask<Object> visit(String name) {
-    return run(
-        () -> {
-          gate.pass();
-          through.add(name);
-          return name;
-        });
+    return run(() -> {
+      gate.pass();
+      through.add(name);
+      return name;
+    });
   }
 
   private static FutureTask<Object> run(Callable<Object> code) {

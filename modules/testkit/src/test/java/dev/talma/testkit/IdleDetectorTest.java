@@ -218,12 +218,11 @@ class IdleDetectorTest {
       for (int round = 1; round <= 1_000; round++) {
         ActorRef<Get> brief =
             system.spawn(
-                Actor.handler(
-                    () ->
-                        (get, ctx) -> {
-                          ctx.reply(get, 1);
-                          ctx.stop();
-                        }));
+                Actor.handler(() ->
+                    (get, ctx) -> {
+                      ctx.reply(get, 1);
+                      ctx.stop();
+                    }));
         var _ = brief.onExit().thenAccept(counter::send);
         var _ = brief.askAsync(new Get()).thenAccept(counter::send);
         system.settle();

@@ -43,7 +43,8 @@ class ProbeFailureTest {
           the actors of "probes" now:
             /         scope, idle
             ├─ ear    handler, idle
-            └─ mouth  handler, idle""",
+            └─ mouth  handler, idle\
+        """,
         e.getMessage());
   }
 
@@ -58,7 +59,8 @@ class ProbeFailureTest {
           To wait longer, as in a debugger, set -Dtalma.patience=PT1H.*
           the actors of "probes" now:
             /       scope, idle
-            └─ ear  handler, idle""",
+            └─ ear  handler, idle\
+        """,
         e.getMessage());
   }
 
@@ -184,7 +186,8 @@ class ProbeFailureTest {
         Probe "ear" expected: Down of /immortal
           but none came for .*s (the actor is alive; did the probe watch it?)
           To wait longer, as in a debugger, set -Dtalma.patience=PT1H.*
-          the actors of "probes" now:.*""",
+          the actors of "probes" now:.*\
+        """,
         e.getMessage().lines().limit(4).reduce((x, y) -> x + "\n" + y).orElseThrow());
   }
 

@@ -249,11 +249,10 @@ class RecordingTest {
       for (int i = 1; i <= 1_000; i++) {
         ActorRef<RuntimeException> actor =
             system.spawn(
-                Actor.<RuntimeException>handler(
-                        () ->
-                            (message, ctx) -> {
-                              throw message;
-                            })
+                Actor.<RuntimeException>handler(() ->
+                        (message, ctx) -> {
+                          throw message;
+                        })
                     .supervised(Restart.upTo(1)));
         actor.send(new ScriptedCrash("x"));
         actor.stop();
@@ -276,15 +275,14 @@ class RecordingTest {
     try (var system = TestSystem.create("events")) {
       var handled = new AtomicInteger();
       ActorRef<Integer> countdown =
-          system.spawn(
-              (mailbox, ctx) -> {
-                for (int left : mailbox) {
-                  handled.incrementAndGet();
-                  if (left > 1) {
-                    ctx.self().send(left - 1);
-                  }
-                }
-              });
+          system.spawn((mailbox, ctx) -> {
+            for (int left : mailbox) {
+              handled.incrementAndGet();
+              if (left > 1) {
+                ctx.self().send(left - 1);
+              }
+            }
+          });
       Thread test = Thread.currentThread();
       system.onEvent(
           SystemEvent.Started.class,

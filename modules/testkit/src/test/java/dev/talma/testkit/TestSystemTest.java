@@ -306,13 +306,12 @@ class TestSystemTest {
       for (int i = 0; i < 300; i++) {
         ActorRef<Object> mortal =
             system.spawn(i % 2 == 0 ? sink() : Actor.handler(() -> (m, c) -> {}));
-        system.<Object>spawn(
-            (mailbox, ctx) -> {
-              ctx.monitor(mortal, down -> "down");
-              for (Object message : mailbox) {
-                probe.ref().send(message.toString());
-              }
-            });
+        system.<Object>spawn((mailbox, ctx) -> {
+          ctx.monitor(mortal, down -> "down");
+          for (Object message : mailbox) {
+            probe.ref().send(message.toString());
+          }
+        });
         system.settle();
         mortal.stop();
         system.settle();

@@ -281,24 +281,23 @@ class VirtualTimeTest {
       long first = (long) t * each;
       var random = new SplittableRandom(seed + t);
       all.add(
-          Thread.startVirtualThread(
-              () -> {
-                for (long id = first; id < first + each; id++) {
-                  long now = time.nanoTime();
-                  long delay = random.nextLong(1_000);
-                  long mine = id;
-                  time.schedule(
-                      Duration.ofNanos(delay),
-                      () -> {
-                        if (!run.add(mine) || time.nanoTime() < now + delay) {
-                          wrong.incrementAndGet();
-                        }
-                      });
-                  if (random.nextInt(10) == 0) {
-                    time.advance(Duration.ofNanos(random.nextLong(100)));
-                  }
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            for (long id = first; id < first + each; id++) {
+              long now = time.nanoTime();
+              long delay = random.nextLong(1_000);
+              long mine = id;
+              time.schedule(
+                  Duration.ofNanos(delay),
+                  () -> {
+                    if (!run.add(mine) || time.nanoTime() < now + delay) {
+                      wrong.incrementAndGet();
+                    }
+                  });
+              if (random.nextInt(10) == 0) {
+                time.advance(Duration.ofNanos(random.nextLong(100)));
+              }
+            }
+          }));
     }
     for (Thread thread : all) {
       thread.join();

@@ -97,11 +97,10 @@ public final class WorkflowQuery {
   /// @throws IllegalArgumentException if the range is empty
   public WorkflowQuery withStarted(Instant since, Instant before) {
     requireRange(since, before);
-    return with(
-        copy ->
-            copy.started =
-                new Period(
-                    since.truncatedTo(ChronoUnit.MILLIS), before.truncatedTo(ChronoUnit.MILLIS)));
+    return with(copy ->
+        copy.started =
+            new Period(
+                since.truncatedTo(ChronoUnit.MILLIS), before.truncatedTo(ChronoUnit.MILLIS)));
   }
 
   /// {@return a copy of this query for the workflows whose last change is in a range of time} By

@@ -151,9 +151,8 @@ final class WorkflowSearch<I, R> {
             .orElseThrow(() -> unsupported("StoreAdmin.newest"));
     return new Chunk(
         found.rows().stream()
-            .filter(
-                it ->
-                    it.actor().name().startsWith(query.prefix)) // the filter takes * for a wildcard
+            .filter(it ->
+                it.actor().name().startsWith(query.prefix)) // the filter takes * for a wildcard
             .map(it -> new Listed(it, Place.of(it, it.changed().orElseThrow())))
             .toList(),
         found.next());

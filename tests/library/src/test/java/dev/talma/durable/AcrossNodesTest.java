@@ -50,11 +50,10 @@ class AcrossNodesTest {
           2,
           node ->
               node.withTypes(type)
-                  .withSystem(
-                      s ->
-                          s.withStore(store)
-                              .withTimeSource(new FastClock())
-                              .withAskTimeout(Duration.ofMinutes(5))));
+                  .withSystem(s ->
+                      s.withStore(store)
+                          .withTimeSource(new FastClock())
+                          .withAskTimeout(Duration.ofMinutes(5))));
 
   private int handle(int sum, Purse message, Context<Purse> ctx) {
     switch (message) {

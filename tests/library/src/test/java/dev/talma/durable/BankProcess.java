@@ -141,15 +141,14 @@ public final class BankProcess implements AutoCloseable {
   }
 
   private static ActorSystem node(String store, int port, String other) {
-    return Cluster.join(
-        settings ->
-            settings
-                .withNode("node-" + port)
-                .withBind("127.0.0.1", port)
-                .withSeeds(other)
-                .withTiming(Timing.local())
-                .withTypes(Bank.ACCOUNT)
-                .withSystem(system -> system.withStore(open(store))));
+    return Cluster.join(settings ->
+        settings
+            .withNode("node-" + port)
+            .withBind("127.0.0.1", port)
+            .withSeeds(other)
+            .withTiming(Timing.local())
+            .withTypes(Bank.ACCOUNT)
+            .withSystem(system -> system.withStore(open(store))));
   }
 
   private static Store open(String store) {

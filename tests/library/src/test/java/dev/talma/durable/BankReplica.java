@@ -89,26 +89,24 @@ public final class BankReplica implements AutoCloseable {
     var source = new PGSimpleDataSource();
     source.setUrl(args[2]);
     Cluster node =
-        Cluster.join(
-            s ->
-                s.withNode("replica-" + args[0])
-                    .withBind(args[1], 8001)
-                    .withInsecure()
-                    .withPostgres(source)
-                    .withTypes(Bank.ACCOUNT)
-                    .withSystem(system -> system.withStore(Stores.postgres(source))));
+        Cluster.join(s ->
+            s.withNode("replica-" + args[0])
+                .withBind(args[1], 8001)
+                .withInsecure()
+                .withPostgres(source)
+                .withTypes(Bank.ACCOUNT)
+                .withSystem(system -> system.withStore(Stores.postgres(source))));
     AtomicBoolean goesOn = new AtomicBoolean(true);
     for (int i = 0; i < CLIENTS; i++) {
       int client = Integer.parseInt(args[0]) * CLIENTS + i;
       Thread.ofPlatform()
-          .start(
-              () ->
-                  Bank.deposit(
-                      node,
-                      client,
-                      0,
-                      goesOn::get,
-                      reply -> System.out.println(REPLY + client + " " + reply)));
+          .start(() ->
+              Bank.deposit(
+                  node,
+                  client,
+                  0,
+                  goesOn::get,
+                  reply -> System.out.println(REPLY + client + " " + reply)));
     }
     var _ =
         Executors.newSingleThreadScheduledExecutor()

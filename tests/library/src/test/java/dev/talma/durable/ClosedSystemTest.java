@@ -54,11 +54,10 @@ class ClosedSystemTest {
 
   public static void main(String[] args) throws Exception {
     WeakReference<ClassLoader> application = startAndClose();
-    Await.untilPasses(
-        () -> {
-          System.gc();
-          assertNull(application.get());
-        });
+    Await.untilPasses(() -> {
+      System.gc();
+      assertNull(application.get());
+    });
   }
 
   private static WeakReference<ClassLoader> startAndClose() throws Exception {

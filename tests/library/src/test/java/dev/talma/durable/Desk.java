@@ -202,12 +202,11 @@ public final class Desk implements AutoCloseable {
   /// Waits until so many actors have crashed and ended. The next one may live already, because the
   /// search of the store starts an actor at any time before its reminder is due.
   public void awaitCrashes(int count) {
-    Await.untilPasses(
-        () -> {
-          Counters counters = system().counters();
-          assertEquals(count, counters.crashes(), "crashes");
-          assertEquals(count, counters.started() - counters.live(), "ended actors");
-        });
+    Await.untilPasses(() -> {
+      Counters counters = system().counters();
+      assertEquals(count, counters.crashes(), "crashes");
+      assertEquals(count, counters.started() - counters.live(), "ended actors");
+    });
   }
 
   public ParkedWork.Item awaitParked() {

@@ -40,11 +40,10 @@ class DurableLoopResumeTest {
           t ->
               t.withVirtualTime()
                   .toleratingCrashes()
-                  .withSystem(
-                      s ->
-                          s.withStore(
-                              MarkedStores.knowing(
-                                  "relay", "wallet", "handler", "loop", "to-handler", "to-loop"))));
+                  .withSystem(s ->
+                      s.withStore(
+                          MarkedStores.knowing(
+                              "relay", "wallet", "handler", "loop", "to-handler", "to-loop"))));
   private final EventLog<SystemEvent.Restarting> restarts =
       system.record(SystemEvent.Restarting.class);
 

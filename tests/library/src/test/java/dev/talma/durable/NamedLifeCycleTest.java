@@ -72,10 +72,9 @@ class NamedLifeCycleTest {
   void callersAtTheSameTimeStartOneActor() {
     var _ = desk.system();
     IntStream.range(0, 20)
-        .mapToObj(
-            _ ->
-                CompletableFuture.runAsync(
-                    () -> desk.at("a").ask(new Job.Read()), Thread::startVirtualThread))
+        .mapToObj(_ ->
+            CompletableFuture.runAsync(
+                () -> desk.at("a").ask(new Job.Read()), Thread::startVirtualThread))
         .toList()
         .forEach(CompletableFuture::join);
     assertEquals(1, starts.get());

@@ -55,14 +55,13 @@ class OrderlyCloseTest {
   private CompletableFuture<?> reader = CompletableFuture.completedFuture(true);
 
   private Actor<String> sink() {
-    return Actor.handler(
-        () ->
-            (text, _) -> {
-              if (text.equals("bad")) {
-                throw new IllegalArgumentException(text);
-              }
-              handled.add(text);
-            });
+    return Actor.handler(() ->
+        (text, _) -> {
+          if (text.equals("bad")) {
+            throw new IllegalArgumentException(text);
+          }
+          handled.add(text);
+        });
   }
 
   private final class Sink extends GenServer<String, Integer> {
@@ -136,12 +135,11 @@ class OrderlyCloseTest {
                           () ->
                               topic.stream("first")
                                   .withBuffer(10_000)
-                                  .forEach(
-                                      text -> {
-                                        if (!begun.complete(true)) {
-                                          handled.add(text);
-                                        }
-                                      })),
+                                  .forEach(text -> {
+                                    if (!begun.complete(true)) {
+                                      handled.add(text);
+                                    }
+                                  })),
                   Thread::startVirtualThread);
           assertTrue(begun.join());
           return topic::publish;
@@ -158,11 +156,10 @@ class OrderlyCloseTest {
   private <T> T inActor(ActorSystem system, Function<Context<String>, T> start) {
     var result = new CompletableFuture<T>();
     ActorRef<String> _ =
-        system.spawn(
-            (mailbox, ctx) -> {
-              result.complete(start.apply(ctx));
-              mailbox.forEach(handled::add);
-            });
+        system.spawn((mailbox, ctx) -> {
+          result.complete(start.apply(ctx));
+          mailbox.forEach(handled::add);
+        });
     return result.join();
   }
 
@@ -215,11 +212,10 @@ class OrderlyCloseTest {
                 });
     try (var system = ActorSystem.create("site")) {
       ActorRef<String> _ =
-          system.spawn(
-              (mailbox, _) -> {
-                mailbox.forEach(_ -> {});
-                handled.add("oldest");
-              });
+          system.spawn((mailbox, _) -> {
+            mailbox.forEach(_ -> {});
+            handled.add("oldest");
+          });
       IntStream.range(0, 1_000).forEach(i -> system.actor(page, "p" + i));
     }
     assertEquals(1_000, List.copyOf(handled).indexOf("oldest"));
@@ -272,15 +268,14 @@ class OrderlyCloseTest {
         };
     var begun = new CompletableFuture<Boolean>();
     Actor<String> worker =
-        Actor.handler(
-            () ->
-                (text, _) -> {
-                  if (!begun.complete(true)) {
-                    new CountDownLatch(1).await();
-                  }
-                  Await.until("the youngest has stopped", () -> !handled.isEmpty());
-                  throw new IllegalStateException(slowly(slowly(text)));
-                });
+        Actor.handler(() ->
+            (text, _) -> {
+              if (!begun.complete(true)) {
+                new CountDownLatch(1).await();
+              }
+              Await.until("the youngest has stopped", () -> !handled.isEmpty());
+              throw new IllegalStateException(slowly(slowly(text)));
+            });
     try (var system = ActorSystem.create("site")) {
       ActorRef<String> calls =
           inActor(

@@ -136,11 +136,10 @@ class ProblemsTest {
   }
 
   private void awaitLine(String part) {
-    Await.untilPasses(
-        () ->
-            assertTrue(
-                log.messages().stream().anyMatch(line -> line.contains(part)),
-                log.messages().toString()));
+    Await.untilPasses(() ->
+        assertTrue(
+            log.messages().stream().anyMatch(line -> line.contains(part)),
+            log.messages().toString()));
   }
 
   @ParameterizedTest
@@ -162,11 +161,10 @@ class ProblemsTest {
     await(Kind.PARKED_WORK, false);
     awaitLine("An operator (a test) has asked to retry the parked work " + work.id());
     awaitLine("The problem parked_work of payment is over");
-    Await.untilPasses(
-        () ->
-            assertEquals(
-                Optional.of("1"),
-                admin.actors("payment", Optional.empty(), "", 10).getFirst().state()));
+    Await.untilPasses(() ->
+        assertEquals(
+            Optional.of("1"),
+            admin.actors("payment", Optional.empty(), "", 10).getFirst().state()));
     assertEquals(
         List.of("another-program"), admin.requested().stream().map(Intervention::type).toList());
   }

@@ -92,11 +92,10 @@ class QuietDeployTest {
     String[] seeds = ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
     IntFunction<Cluster> start =
         i ->
-            Cluster.join(
-                c -> {
-                  var node = shop(c).withNode("node-" + i).withBind("127.0.0.1", ports.get(i));
-                  return database == null ? node.withSeeds(seeds) : node.withPostgres(database);
-                });
+            Cluster.join(c -> {
+              var node = shop(c).withNode("node-" + i).withBind("127.0.0.1", ports.get(i));
+              return database == null ? node.withSeeds(seeds) : node.withPostgres(database);
+            });
     List<Cluster> nodes = new ArrayList<>(List.of(start.apply(0), start.apply(1), start.apply(2)));
     try {
       for (Cluster node : nodes) {

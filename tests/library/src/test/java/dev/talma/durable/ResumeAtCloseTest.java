@@ -94,12 +94,11 @@ class ResumeAtCloseTest {
     var mailerEnded = new CompletableFuture<Object>();
     ActorRef<String> audit =
         system.spawn(
-            Actor.<String>handler(
-                    () ->
-                        (line, _) -> {
-                          var _ = mailerEnded.join(); // the mailer has used up its time
-                          audited.addAndGet(Integer.parseInt(line));
-                        })
+            Actor.<String>handler(() ->
+                    (line, _) -> {
+                      var _ = mailerEnded.join(); // the mailer has used up its time
+                      audited.addAndGet(Integer.parseInt(line));
+                    })
                 .supervised(Restart.always()));
     var mailer = system.actor(failing, "down"); // the younger actor stops first
     gate.open();

@@ -109,11 +109,10 @@ final class SmallHeapProcess {
       var process =
           new SmallHeapProcess(
               args[1].equals("cluster")
-                  ? Cluster.join(
-                      c ->
-                          c.withTiming(Timing.wan())
-                              .withTypes(PAGE, PINNED)
-                              .withSystem(s -> s.withStore(store)))
+                  ? Cluster.join(c ->
+                      c.withTiming(Timing.wan())
+                          .withTypes(PAGE, PINNED)
+                          .withSystem(s -> s.withStore(store)))
                   : ActorSystem.create("small", s -> s.withStore(store).withTypes(PAGE, LOOP)));
       if (args[1].equals("loops")) {
         process.fillHeapWithLoopsThatStay();

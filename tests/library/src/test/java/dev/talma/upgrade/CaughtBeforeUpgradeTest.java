@@ -52,10 +52,9 @@ class CaughtBeforeUpgradeTest {
             "shop",
             it ->
                 it.withVirtualTime()
-                    .withSystem(
-                        s ->
-                            s.withStore(Stores.sqlite(folder.resolve("shop.db")))
-                                .withTypes(orders.actors())));
+                    .withSystem(s ->
+                        s.withStore(Stores.sqlite(folder.resolve("shop.db")))
+                            .withTypes(orders.actors())));
   }
 
   @AfterEach
@@ -161,11 +160,10 @@ class CaughtBeforeUpgradeTest {
   @Test
   @Tag("WF-33")
   void failureAfterTheUpgradeIsUndoneWithoutAQuestion() throws SQLException {
-    startBeforeUpgrade(
-        flow -> {
-          flow.receive(String.class);
-          chargeAndShip(flow, StepOptions.retry(Retry.upTo(1)));
-        });
+    startBeforeUpgrade(flow -> {
+      flow.receive(String.class);
+      chargeAndShip(flow, StepOptions.retry(Retry.upTo(1)));
+    });
     proceed("1");
     close();
     open();

@@ -52,13 +52,12 @@ record GeneratedOrder(
     var random = new SplittableRandom(seed);
     boolean isOld = random.nextInt(4) > 0;
     List<Item> items =
-        Stream.generate(
-                () ->
-                    new Item(
-                        pick(random, Way.values(), isOld ? 0 : 2),
-                        random.nextInt(3),
-                        random.nextBoolean(),
-                        random.nextBoolean()))
+        Stream.generate(() ->
+                new Item(
+                    pick(random, Way.values(), isOld ? 0 : 2),
+                    random.nextInt(3),
+                    random.nextBoolean(),
+                    random.nextBoolean()))
             .limit(random.nextInt(1, 4))
             .toList();
     return new GeneratedOrder(

@@ -59,12 +59,11 @@ final class NodeProgram {
         .withBind("127.0.0.1", 0)
         .withPostgres(source)
         .withTypes(types().toArray(ActorType<?>[]::new))
-        .withSystem(
-            system ->
-                system
-                    .withStore(Stores.postgres(source))
-                    .withTimeSource(time)
-                    .withAskTimeout(PATIENCE));
+        .withSystem(system ->
+            system
+                .withStore(Stores.postgres(source))
+                .withTimeSource(time)
+                .withAskTimeout(PATIENCE));
   }
 
   /// Runs a node until its input ends.

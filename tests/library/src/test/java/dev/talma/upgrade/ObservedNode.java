@@ -41,16 +41,13 @@ final class ObservedNode {
     var database = new PGSimpleDataSource();
     database.setUrl(url);
     database.setUser("postgres");
-    return Cluster.join(
-        c ->
-            c.withNode(name)
-                .withPostgres(database)
-                .withBind("127.0.0.1", 0)
-                .withTypes(orders.actors())
-                .withSystem(
-                    s ->
-                        s.withStore(Stores.postgres(database))
-                            .withAskTimeout(Duration.ofSeconds(30))));
+    return Cluster.join(c ->
+        c.withNode(name)
+            .withPostgres(database)
+            .withBind("127.0.0.1", 0)
+            .withTypes(orders.actors())
+            .withSystem(s ->
+                s.withStore(Stores.postgres(database)).withAskTimeout(Duration.ofSeconds(30))));
   }
 
   /// {@return the reply of a node} Both texts have `'` for `"`.

@@ -118,9 +118,8 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
             item,
             hadFreeUndo && isOldCode()
                 ? StepOptions.retry(Retry.standard())
-                : StepOptions.undo(
-                    (key, payment) ->
-                        payment.filter(_ -> !hasFreeUndo.get()).ifPresent(it -> refund(it, key))));
+                : StepOptions.undo((key, payment) ->
+                    payment.filter(_ -> !hasFreeUndo.get()).ifPresent(it -> refund(it, key))));
     return () -> {
       String payment = child.get();
       if (hadFreeUndo) {

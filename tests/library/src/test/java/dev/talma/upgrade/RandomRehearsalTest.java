@@ -246,9 +246,8 @@ class RandomRehearsalTest {
             test ->
                 test.withTime(time)
                     .toleratingCrashes()
-                    .withSystem(
-                        s ->
-                            s.withStore(Stores.sharedSqliteWithoutFlush(file)).withTypes(flows)))) {
+                    .withSystem(s ->
+                        s.withStore(Stores.sharedSqliteWithoutFlush(file)).withTypes(flows)))) {
       for (Program program : programs) {
         for (int input : INPUTS) {
           var flow = program.flow.on(system, "" + input).start(input);

@@ -100,11 +100,10 @@ class RehearsalTest {
         "shop",
         test ->
             test.withVirtualTime()
-                .withSystem(
-                    s ->
-                        s.withStore(store.get())
-                            .withTypes(ACCOUNT, CHECKOUT.actors())
-                            .withTypes(more)));
+                .withSystem(s ->
+                    s.withStore(store.get())
+                        .withTypes(ACCOUNT, CHECKOUT.actors())
+                        .withTypes(more)));
   }
 
   @BeforeEach

@@ -86,28 +86,26 @@ class RehearsedDeployTest {
     Set<String> keys = ConcurrentHashMap.newKeySet();
     var gate = Gate.closed("charge", PATIENCE);
     var before =
-        type(
-            (input, flow) -> {
-              if (input.equals("later")) {
-                flow.run("check", _ -> {});
-              }
-              flow.run(
-                  "charge",
-                  key -> {
-                    keys.add(key);
-                    gate.pass();
-                  });
-              return "paid";
-            });
+        type((input, flow) -> {
+          if (input.equals("later")) {
+            flow.run("check", _ -> {});
+          }
+          flow.run(
+              "charge",
+              key -> {
+                keys.add(key);
+                gate.pass();
+              });
+          return "paid";
+        });
     var after =
-        type(
-            (input, flow) -> {
-              if (input.equals("later")) {
-                flow.run("check", _ -> {});
-              }
-              flow.run("charge card", keys::add);
-              return "paid";
-            });
+        type((input, flow) -> {
+          if (input.equals("later")) {
+            flow.run("check", _ -> {});
+          }
+          flow.run("charge card", keys::add);
+          return "paid";
+        });
     try (var system = open(before.actors())) {
       before.on(system, "1").start("later");
       gate.awaitArrival();
@@ -201,12 +199,11 @@ class RehearsedDeployTest {
   }
 
   private static WorkflowType<String, String> charging(StepOptions<Object> options) {
-    return type(
-        (_, flow) -> {
-          flow.run("charge", _ -> {}, options);
-          flow.sleep("delivery", Duration.ofDays(1));
-          return "paid";
-        });
+    return type((_, flow) -> {
+      flow.run("charge", _ -> {}, options);
+      flow.sleep("delivery", Duration.ofDays(1));
+      return "paid";
+    });
   }
 
   @Test

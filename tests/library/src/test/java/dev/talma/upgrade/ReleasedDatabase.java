@@ -129,9 +129,8 @@ abstract class ReleasedDatabase {
 
   /// Reads only the store, so the workflow has to continue without a caller.
   void await(WorkflowType<?, ?> type, String name, Phase phase) {
-    advanceUntil(
-        () ->
-            assertTrue(type.list(system, phase, "", 9).contains(name), name + " is not " + phase));
+    advanceUntil(() ->
+        assertTrue(type.list(system, phase, "", 9).contains(name), name + " is not " + phase));
   }
 
   /// Moves the clock until a check passes, because the system uses timers to look for stored work.

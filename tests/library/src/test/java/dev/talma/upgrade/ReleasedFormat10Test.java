@@ -116,11 +116,9 @@ class ReleasedFormat10Test extends ReleasedDatabase {
                 .timeline()
                 .open()
                 .stream()
-                .map(
-                    it ->
-                        "%s %s %d %b"
-                            .formatted(
-                                it.name(), it.outcome(), it.attempts(), it.key().isPresent()))
+                .map(it ->
+                    "%s %s %d %b"
+                        .formatted(it.name(), it.outcome(), it.attempts(), it.key().isPresent()))
                 .toList());
       }
       case FIELDS_OF_REJECTION -> {

@@ -132,12 +132,11 @@ class ReleasedFormat2Test extends ReleasedDatabase {
     assertTrue(items.getLast().error().contains("refused fragile"), items::toString);
 
     items.forEach(item -> assertTrue(parked.retry(item.id())));
-    advanceUntil(
-        () -> {
-          assertEquals(List.of("late"), notes("reminded"));
-          assertEquals(List.of("fragile"), notes("told"));
-          assertEquals(List.of(), parkedOfParcels());
-        });
+    advanceUntil(() -> {
+      assertEquals(List.of("late"), notes("reminded"));
+      assertEquals(List.of("fragile"), notes("told"));
+      assertEquals(List.of(), parkedOfParcels());
+    });
   }
 
   /// From `version-9` on, a workflow has a parked signal, too.

@@ -280,10 +280,8 @@ class ReleasedFormat3Test extends ReleasedDatabase {
 
   /// Reads only the store, so the workflow has to go on without a caller.
   private void awaitPhase(WorkflowType<?, ?> type, String name, Phase phase) {
-    advanceUntil(
-        () ->
-            assertTrue(
-                type.list(system, phase, "", 100).contains(name), name + " is not " + phase));
+    advanceUntil(() ->
+        assertTrue(type.list(system, phase, "", 100).contains(name), name + " is not " + phase));
   }
 
   private void awaitResult(String name, String... lines) {

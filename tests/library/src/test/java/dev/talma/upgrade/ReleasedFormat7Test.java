@@ -94,10 +94,9 @@ class ReleasedFormat7Test extends ReleasedDatabase {
     startAfter(MINUTE, rentals.types());
     if (rides != 3 && since(9).contains(released)) {
       String rejected = "name from talma_failure where error like '%has handled another request%'";
-      advanceUntil(
-          () ->
-              assertEquals(
-                  List.of("north"), assertDoesNotThrow(() -> Shelves.select(source, rejected))));
+      advanceUntil(() ->
+          assertEquals(
+              List.of("north"), assertDoesNotThrow(() -> Shelves.select(source, rejected))));
     } else {
       advanceUntil(() -> assertTrue(rentals.totals.contains(3), rentals.totals::toString));
     }

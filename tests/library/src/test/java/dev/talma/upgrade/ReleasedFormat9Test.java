@@ -192,10 +192,9 @@ class ReleasedFormat9Test extends ReleasedDatabase {
     startAfter(MINUTE);
     try (Connection connection = source.getConnection()) {
       connection.setAutoCommit(false);
-      assertDoesNotThrow(
-          () ->
-              Transactions.of(system)
-                  .send(connection, shipments.basket, "ada", new Shipments.Estimate()));
+      assertDoesNotThrow(() ->
+          Transactions.of(system)
+              .send(connection, shipments.basket, "ada", new Shipments.Estimate()));
       connection.commit();
     }
     assertEquals(List.of("ada"), select("name from talma_inbox where type = 'basket'"));
@@ -211,11 +210,10 @@ class ReleasedFormat9Test extends ReleasedDatabase {
   }
 
   private Cluster join(String name) {
-    return Cluster.join(
-        c ->
-            c.withClusterName(name)
-                .withTypes(Kiosks.TILL)
-                .withSystem(s -> s.withStore(store.get()).withWarmUp(false)));
+    return Cluster.join(c ->
+        c.withClusterName(name)
+            .withTypes(Kiosks.TILL)
+            .withSystem(s -> s.withStore(store.get()).withWarmUp(false)));
   }
 
   // --- workflows
@@ -299,11 +297,10 @@ class ReleasedFormat9Test extends ReleasedDatabase {
   /// {@return the status of a workflow that has ended, or is stuck}
   private WorkflowStatus statusAfterGo(WorkflowHandle<?, ?> workflow) {
     workflow.deliver("go", new Go());
-    advanceUntil(
-        () -> {
-          Phase phase = workflow.status().phase();
-          assertTrue(phase.isEnded() || phase == Phase.STUCK, phase::toString);
-        });
+    advanceUntil(() -> {
+      Phase phase = workflow.status().phase();
+      assertTrue(phase.isEnded() || phase == Phase.STUCK, phase::toString);
+    });
     return workflow.status();
   }
 

@@ -202,12 +202,11 @@ class ReleasedNodeTest {
   private void openWallet() {
     String wallet = nameOn(leaving, "wallet");
     leaving.expect("deposit " + wallet + " before", 1);
-    afterLeave.add(
-        () -> {
-          staying.expect("deposit " + wallet + " after", 2);
-          staying.expect("deposit " + wallet + " before", 1); // the first reply
-          staying.expect("entries " + wallet, List.of("before", "after"));
-        });
+    afterLeave.add(() -> {
+      staying.expect("deposit " + wallet + " after", 2);
+      staying.expect("deposit " + wallet + " before", 1); // the first reply
+      staying.expect("entries " + wallet, List.of("before", "after"));
+    });
   }
 
   private String startWaiting(Jobs.Plan plan) {
@@ -220,13 +219,12 @@ class ReleasedNodeTest {
   private void openWaitForMessage() {
     String job = startWaiting(Jobs.Plan.APPROVAL_AND_NOTE);
     leaving.change("note " + job);
-    afterLeave.add(
-        () -> {
-          staying.change("approve " + job);
-          staying.expect(
-              "result " + job,
-              result(leaving, staying, "approved by " + staying, "note by " + leaving));
-        });
+    afterLeave.add(() -> {
+      staying.change("approve " + job);
+      staying.expect(
+          "result " + job,
+          result(leaving, staying, "approved by " + staying, "note by " + leaving));
+    });
   }
 
   private void openUndos() {
@@ -240,15 +238,14 @@ class ReleasedNodeTest {
     leaving.change("start " + job + " PAY");
     leaving.awaitAttempt(job, "tip");
     leaving.await("phase " + job, Phase.WAITING);
-    afterLeave.add(
-        () -> {
-          staying.change("approve " + job);
-          String tip = "declined by " + leaving;
-          staying.expect(
-              "result " + job,
-              result(leaving, staying, "balance 5", tip, "no note", "approved by " + staying));
-          staying.expect("entries " + Jobs.tillOf(job), List.of("payment"));
-        });
+    afterLeave.add(() -> {
+      staying.change("approve " + job);
+      String tip = "declined by " + leaving;
+      staying.expect(
+          "result " + job,
+          result(leaving, staying, "balance 5", tip, "no note", "approved by " + staying));
+      staying.expect("entries " + Jobs.tillOf(job), List.of("payment"));
+    });
   }
 
   private void openRunningStep() {
@@ -256,36 +253,33 @@ class ReleasedNodeTest {
     leaving.change("start " + job + " WORK");
     leaving.awaitAttempt(job, "part-2");
     staying.expect("phase " + job, Phase.RUNNING);
-    afterLeave.add(
-        () -> {
-          staying.awaitAttempt(job, "part-2"); // without a caller
-          staying.change("unblock");
-          staying.expect(
-              "result " + job,
-              result(leaving, staying, "part-1 by " + leaving, "part-2 by " + staying));
-        });
+    afterLeave.add(() -> {
+      staying.awaitAttempt(job, "part-2"); // without a caller
+      staying.change("unblock");
+      staying.expect(
+          "result " + job,
+          result(leaving, staying, "part-1 by " + leaving, "part-2 by " + staying));
+    });
   }
 
   private void openParentAndChild(NodeProcess ofParent, NodeProcess ofChild) {
     String parent = startParent(ofParent, ofChild);
-    afterLeave.add(
-        () -> {
-          staying.change("approve " + Jobs.childOf(parent));
-          staying.expect(
-              "result " + parent,
-              result(ofParent, staying, "child " + approved(ofChild, staying, staying)));
-        });
+    afterLeave.add(() -> {
+      staying.change("approve " + Jobs.childOf(parent));
+      staying.expect(
+          "result " + parent,
+          result(ofParent, staying, "child " + approved(ofChild, staying, staying)));
+    });
   }
 
   private void openSleep() {
     String job = startWaiting(Jobs.Plan.SLEEP);
     String until = leaving.ask("until " + job);
-    afterLeave.add(
-        () -> {
-          staying.expect("until " + job, until);
-          staying.change("skip");
-          staying.expect("result " + job, result(leaving, staying));
-        });
+    afterLeave.add(() -> {
+      staying.expect("until " + job, until);
+      staying.change("skip");
+      staying.expect("result " + job, result(leaving, staying));
+    });
   }
 
   /// Only the step that the leave has cut off runs twice. Each step has one key, of its own.

@@ -28,7 +28,8 @@ class ReleasedSqlTest extends ReleasedDatabase {
       from pg_proc where proname in ('talma_send', 'talma_start', 'talma_deliver')
       union all select concat_ws(' ', table_name, ordinal_position, column_name, data_type)
       from information_schema.columns
-      where table_name in ('talma_workflows', 'talma_all_workflows', 'talma_examples')""";
+      where table_name in ('talma_workflows', 'talma_all_workflows', 'talma_examples')\
+      """;
 
   static List<Path> databases() throws IOException {
     return since(4).stream().filter(each -> each.endsWith("postgres.sql")).toList();

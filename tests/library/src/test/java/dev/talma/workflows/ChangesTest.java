@@ -102,11 +102,10 @@ class ChangesTest extends WorkflowTestBase {
   @Test
   void newCodeThatCrashesBeforeItsChangeTakesTheNewWay() {
     Gate before = Gate.closed("function", PATIENCE);
-    start(
-        (_, flow) -> {
-          before.pass();
-          return changed(flow);
-        });
+    start((_, flow) -> {
+      before.pass();
+      return changed(flow);
+    });
     before.awaitArrival();
     crash();
     assertOneChargeAfterDeploy((_, flow) -> changed(flow), "new");
@@ -185,11 +184,10 @@ class ChangesTest extends WorkflowTestBase {
 
   @Test
   void renameBehindChangedKeepsTheKeyOfAFirstStepThatWasCutOff() {
-    start(
-        (_, flow) -> {
-          flow.run("charge", this::pay);
-          return "paid";
-        });
+    start((_, flow) -> {
+      flow.run("charge", this::pay);
+      return "paid";
+    });
     gate.awaitArrival();
     crash();
     assertOneChargeAfterDeploy((_, flow) -> renamed(flow), "paid");
@@ -222,12 +220,11 @@ class ChangesTest extends WorkflowTestBase {
   @Tag("WF-11")
   void stepThatCrashHasCutOffCannotBeRenamedOrRemoved() {
     var begun = new CompletableFuture<Boolean>();
-    start(
-        (_, flow) -> {
-          step(flow, "check");
-          flow.run("charge", _ -> new CountDownLatch(begun.complete(true) ? 1 : 0).await());
-          return "paid";
-        });
+    start((_, flow) -> {
+      step(flow, "check");
+      flow.run("charge", _ -> new CountDownLatch(begun.complete(true) ? 1 : 0).await());
+      return "paid";
+    });
     begun.join();
     crash();
     code = (_, flow) -> step(flow, "check") + step(flow, "charge card");

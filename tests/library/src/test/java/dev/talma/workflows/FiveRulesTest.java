@@ -62,18 +62,17 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void stepAndParallelStepWaitForHelp() {
-    start(
-        (_, flow) ->
-            flow.step("first", String.class, Retry.upTo(1), _ -> call("first"))
-                + flow.async(
-                        "second",
-                        String.class,
-                        _ -> {
-                          isDown = !isDown;
-                          return call("second");
-                        },
-                        StepOptions.retry(Retry.upTo(1)))
-                    .get());
+    start((_, flow) ->
+        flow.step("first", String.class, Retry.upTo(1), _ -> call("first"))
+            + flow.async(
+                    "second",
+                    String.class,
+                    _ -> {
+                      isDown = !isDown;
+                      return call("second");
+                    },
+                    StepOptions.retry(Retry.upTo(1)))
+                .get());
     await(Phase.STUCK, "\"first\" waits for help");
     isDown = false;
     job().retry();
@@ -84,12 +83,11 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void failedStepIsCompensatedOnceBeforeThePivot() {
-    start(
-        (_, flow) -> {
-          payWithFallback(flow, refund());
-          flow.pivot("paid");
-          return step(flow, "ship") + flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      payWithFallback(flow, refund());
+      flow.pivot("paid");
+      return step(flow, "ship") + flow.receive(Note.class).text();
+    });
     await(Phase.WAITING, "Note");
     crashAndRestart();
     job().deliver("1", new Note("ped"));
@@ -100,20 +98,18 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void cancellationDuringACompensationIsNotLostAtThePivot() {
-    start(
-        (_, flow) -> {
-          payWithFallback(
-              flow,
-              Retry.upTo(1)
-                  .thenFail()
-                  .withUndo(
-                      (_, _) -> {
-                        gate.pass();
-                        effect("refund");
-                      }));
-          flow.pivot("paid");
-          return step(flow, "ship");
-        });
+    start((_, flow) -> {
+      payWithFallback(
+          flow,
+          Retry.upTo(1)
+              .thenFail()
+              .withUndo((_, _) -> {
+                gate.pass();
+                effect("refund");
+              }));
+      flow.pivot("paid");
+      return step(flow, "ship");
+    });
     gate.awaitArrival();
     job().cancel();
     gate.open();
@@ -123,22 +119,20 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void cancelledPromiseIsCompensatedAndHasNoResultWhileTheOthersStand() {
-    start(
-        (_, flow) -> {
-          Promise<String> loser = flow.async("card", String.class, _ -> effect("card"), refund());
-          flow.receive(Approved.class);
-          Promise<String> winner =
-              flow.async("wallet", String.class, _ -> effect("wallet"), refund());
-          winner.get();
-          winner.cancel();
-          loser.cancel();
-          flow.async("never awaited", String.class, _ -> effect("gift"), refund());
-          try {
-            return loser.get();
-          } catch (StepFailedException _) {
-            return winner.get();
-          }
-        });
+    start((_, flow) -> {
+      Promise<String> loser = flow.async("card", String.class, _ -> effect("card"), refund());
+      flow.receive(Approved.class);
+      Promise<String> winner = flow.async("wallet", String.class, _ -> effect("wallet"), refund());
+      winner.get();
+      winner.cancel();
+      loser.cancel();
+      flow.async("never awaited", String.class, _ -> effect("gift"), refund());
+      try {
+        return loser.get();
+      } catch (StepFailedException _) {
+        return winner.get();
+      }
+    });
     await(Phase.WAITING, "Approved");
     awaitEffects("card");
     advanceUntil(
@@ -158,25 +152,24 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void callThatIsOpenAtAPivotIsCompensatedOnlyIfItFails() {
-    start(
-        (_, flow) -> {
-          flow.async("good", String.class, _ -> "good", refund());
-          Promise<String> card =
-              flow.async(
-                  "card",
-                  String.class,
-                  _ -> {
-                    gate.pass();
-                    return loseAnswer();
-                  },
-                  refund());
-          flow.pivot("accepted");
-          try {
-            return card.get();
-          } catch (StepFailedException failure) {
-            throw new WorkflowFailedException(failure.reason());
-          }
-        });
+    start((_, flow) -> {
+      flow.async("good", String.class, _ -> "good", refund());
+      Promise<String> card =
+          flow.async(
+              "card",
+              String.class,
+              _ -> {
+                gate.pass();
+                return loseAnswer();
+              },
+              refund());
+      flow.pivot("accepted");
+      try {
+        return card.get();
+      } catch (StepFailedException failure) {
+        throw new WorkflowFailedException(failure.reason());
+      }
+    });
     gate.awaitArrival();
     gate.open();
     await(Phase.FAILED, "no answer");
@@ -185,22 +178,19 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void caughtCancellationComesAgainAtEachStepAndPivotAndEndsTheWorkflow() {
-    start(
-        (_, flow) -> {
-          flow.run("charge", _ -> effect("charge"), StepOptions.undo((_, _) -> effect("refund")));
-          for (Runnable tool :
-              List.<Runnable>of(
-                  () -> flow.receive(Note.class),
-                  () -> step(flow, "mail"),
-                  () -> flow.pivot("sent"))) {
-            try {
-              tool.run();
-            } catch (RuntimeException _) {
-              // a library tells its model of the exception
-            }
-          }
-          return "all is well";
-        });
+    start((_, flow) -> {
+      flow.run("charge", _ -> effect("charge"), StepOptions.undo((_, _) -> effect("refund")));
+      for (Runnable tool :
+          List.<Runnable>of(
+              () -> flow.receive(Note.class), () -> step(flow, "mail"), () -> flow.pivot("sent"))) {
+        try {
+          tool.run();
+        } catch (RuntimeException _) {
+          // a library tells its model of the exception
+        }
+      }
+      return "all is well";
+    });
     await(Phase.WAITING, "Note");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("charge", "refund"), effects);
@@ -208,41 +198,38 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void loopThatCatchesEveryExceptionIsCancelled() {
-    start(
-        (_, flow) -> {
-          while (true) {
-            try {
-              return flow.receive(Note.class).text();
-            } catch (RuntimeException _) {
-              // tries again
-            }
-          }
-        });
+    start((_, flow) -> {
+      while (true) {
+        try {
+          return flow.receive(Note.class).text();
+        } catch (RuntimeException _) {
+          // tries again
+        }
+      }
+    });
     await(Phase.WAITING, "Note");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
   }
 
   @Test
   void declarationOfAChildIsAMisuseAtAStep() {
-    start(
-        (_, flow) ->
-            flow.step("ship", String.class, _ -> effect("ship"), StepOptions.pointOfNoReturn()));
+    start((_, flow) ->
+        flow.step("ship", String.class, _ -> effect("ship"), StepOptions.pointOfNoReturn()));
     await(Phase.STUCK, "only for flow.child");
     assertEquals(List.of(), effects);
   }
 
   @Test
   void stepThatIsOpenAtThePivotIsCompensatedIfAFailureCutsItOff() {
-    start(
-        (_, flow) -> {
-          flow.async(
-              "card",
-              String.class,
-              _ -> loseAnswer(),
-              StepOptions.<String>retry(Retry.upTo(1)).withUndo((_, _) -> effect("refund")));
-          flow.pivot("ordered");
-          throw new WorkflowFailedException(flow.receive(Note.class).text());
-        });
+    start((_, flow) -> {
+      flow.async(
+          "card",
+          String.class,
+          _ -> loseAnswer(),
+          StepOptions.<String>retry(Retry.upTo(1)).withUndo((_, _) -> effect("refund")));
+      flow.pivot("ordered");
+      throw new WorkflowFailedException(flow.receive(Note.class).text());
+    });
     await(Phase.STUCK, "keeps failing");
     job().deliver("1", new Note("no courier"));
     await(Phase.FAILED, "no courier");
@@ -251,17 +238,16 @@ class FiveRulesTest extends WorkflowTestBase {
 
   @Test
   void promiseThatIsCancelledAfterAPivotIsCompensatedUnlessItWasAwaited() {
-    start(
-        (_, flow) -> {
-          Promise<String> card = flow.async("card", String.class, _ -> effect("card"), refund());
-          card.get();
-          Promise<String> gift = flow.async("gift", String.class, _ -> effect("gift"), refund());
-          flow.receive(Approved.class);
-          flow.pivot("ordered");
-          card.cancel();
-          gift.cancel();
-          return "ordered";
-        });
+    start((_, flow) -> {
+      Promise<String> card = flow.async("card", String.class, _ -> effect("card"), refund());
+      card.get();
+      Promise<String> gift = flow.async("gift", String.class, _ -> effect("gift"), refund());
+      flow.receive(Approved.class);
+      flow.pivot("ordered");
+      card.cancel();
+      gift.cancel();
+      return "ordered";
+    });
     awaitEffects("card", "gift");
     job().deliver("1", new Approved("Ada"));
     assertEquals("ordered", job().result(LONG));

@@ -172,20 +172,14 @@ class LargeWorkflowsTest extends WorkflowTestBase {
   // --- failed parallel steps
 
   private void failAll(int steps, StepOptions<Integer> retry, IntFunction<String> message) {
-    start(
-        (_, flow) ->
-            ""
-                + flow.all(
-                        IntStream.range(0, steps)
-                            .mapToObj(
-                                i ->
-                                    flow.async(
-                                        "price",
-                                        Integer.class,
-                                        _ -> price(message.apply(i)),
-                                        retry))
-                            .toList())
-                    .size());
+    start((_, flow) ->
+        ""
+            + flow.all(
+                    IntStream.range(0, steps)
+                        .mapToObj(i ->
+                            flow.async("price", Integer.class, _ -> price(message.apply(i)), retry))
+                        .toList())
+                .size());
     Await.until("all steps have failed", PATIENCE, () -> failing().size() == steps);
   }
 

@@ -178,15 +178,14 @@ class LimitsTest extends WorkflowTestBase {
   @Tag("WF-29")
   void stepBetweenAttemptsHoldsNoPermit() {
     use(NONE.withMaxRunning(1));
-    start(
-        (_, flow) ->
-            flow.step(
-                "call",
-                String.class,
-                _ -> {
-                  throw new IOException("down");
-                },
-                StepOptions.limit(limit)));
+    start((_, flow) ->
+        flow.step(
+            "call",
+            String.class,
+            _ -> {
+              throw new IOException("down");
+            },
+            StepOptions.limit(limit)));
     await(Phase.WAITING, "the next attempt");
     awaitLoad(0, 0);
   }
@@ -220,17 +219,14 @@ class LimitsTest extends WorkflowTestBase {
           running.decrementAndGet();
           return now;
         };
-    start(
-        (_, flow) ->
-            "most "
-                + Collections.max(
-                    flow.all(
-                        IntStream.range(0, 60)
-                            .mapToObj(
-                                _ ->
-                                    flow.async(
-                                        "call", Integer.class, call, StepOptions.limit(limit)))
-                            .toList())));
+    start((_, flow) ->
+        "most "
+            + Collections.max(
+                flow.all(
+                    IntStream.range(0, 60)
+                        .mapToObj(
+                            _ -> flow.async("call", Integer.class, call, StepOptions.limit(limit)))
+                        .toList())));
     gate.awaitArrivals(3);
     awaitLoad(3, 57);
     gate.open();
@@ -345,13 +341,12 @@ class LimitsTest extends WorkflowTestBase {
     use(NONE);
     var begun = new CompletableFuture<Boolean>();
     var release = new CompletableFuture<String>();
-    start(
-        (_, flow) ->
-            flow.step(
-                "deaf",
-                String.class,
-                Retry.upTo(1).withTimeout(Duration.ofSeconds(5)),
-                _ -> begun.complete(true) + release.join()));
+    start((_, flow) ->
+        flow.step(
+            "deaf",
+            String.class,
+            Retry.upTo(1).withTimeout(Duration.ofSeconds(5)),
+            _ -> begun.complete(true) + release.join()));
     begun.join();
     advanceUntil("it is reported", () -> !problemsExceptStuck().isEmpty());
     assertContains("hung_steps", problemsExceptStuck());
@@ -372,15 +367,13 @@ class LimitsTest extends WorkflowTestBase {
     Limit closed = Limit.of("closed").withMaxRunning(0);
     otherTypes.add(closed.actors());
     var options = StepOptions.limit(closed).withUndo((_, _) -> effect("undo"));
-    start(
-        (_, flow) ->
-            flow.all(
-                    IntStream.range(0, 100)
-                        .mapToObj(
-                            i ->
-                                flow.async("item " + i, String.class, _ -> effect("item"), options))
-                        .toList())
-                .getFirst());
+    start((_, flow) ->
+        flow.all(
+                IntStream.range(0, 100)
+                    .mapToObj(
+                        i -> flow.async("item " + i, String.class, _ -> effect("item"), options))
+                    .toList())
+            .getFirst());
     await(Phase.WAITING, "a permit of the limit \"closed\" for the step \"item 0\"");
     String state =
         system()

@@ -227,11 +227,10 @@ class LivesTest extends ActorCallsTestBase {
   @Test
   @Tag("DA-23")
   void openWorkflowIsErasedOnlyAfterItsUndos() {
-    start(
-        (_, flow) -> {
-          flow.run("charge", _ -> effect("charge"), StepOptions.undo((_, _) -> effect("refund")));
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.run("charge", _ -> effect("charge"), StepOptions.undo((_, _) -> effect("refund")));
+      return flow.receive(Note.class).text();
+    });
     await(Phase.WAITING, "Note");
     assertContains(
         "job:1 was not erased, because it is open",

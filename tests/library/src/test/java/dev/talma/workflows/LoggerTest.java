@@ -35,19 +35,18 @@ class LoggerTest extends WorkflowTestBase {
   @Tag("WF-41")
   @NeedsBareSystem("expects an empty MDC")
   void eachLineOfALoopAppearsOnceThroughReplaysAndACrash() {
-    start(
-        (input, flow) -> {
-          effect("execution");
-          try {
-            for (int i = 0; i < 3; i++) {
-              flow.logger().info("round {}", i);
-              flow.sleep("sleep " + i, Duration.ofHours(1));
-            }
-            return input;
-          } finally {
-            flow.logger().atInfo().log("end");
-          }
-        });
+    start((input, flow) -> {
+      effect("execution");
+      try {
+        for (int i = 0; i < 3; i++) {
+          flow.logger().info("round {}", i);
+          flow.sleep("sleep " + i, Duration.ofHours(1));
+        }
+        return input;
+      } finally {
+        flow.logger().atInfo().log("end");
+      }
+    });
     pass(await(Phase.WAITING, "sleep 0"));
     await(Phase.WAITING, "sleep 1");
     crashAndRestart();
@@ -63,17 +62,16 @@ class LoggerTest extends WorkflowTestBase {
   @Tag("WF-41")
   void stepsAndUndosLogInEachAttempt() {
     type = TestWorkflows.crashing(type);
-    start(
-        (_, flow) -> {
-          step(flow, "first");
-          flow.logger().info("between");
-          flow.run(
-              "pay",
-              _ -> flow.logger().info("pay"),
-              StepOptions.undo((_, _) -> flow.logger().info("refund")));
-          flow.logger().warn("no {}", "stock", new IOException("sold out"));
-          throw new WorkflowFailedException("no stock");
-        });
+    start((_, flow) -> {
+      step(flow, "first");
+      flow.logger().info("between");
+      flow.run(
+          "pay",
+          _ -> flow.logger().info("pay"),
+          StepOptions.undo((_, _) -> flow.logger().info("refund")));
+      flow.logger().warn("no {}", "stock", new IOException("sold out"));
+      throw new WorkflowFailedException("no stock");
+    });
     advanceUntil("the workflow has ended", () -> job().status().phase().isEnded());
     assertEquals(List.of("between", "pay", "pay", "no stock", "refund", "refund"), own.messages());
     assertEquals("sold out", own.events().get(3).getThrowableProxy().getMessage());
@@ -84,18 +82,17 @@ class LoggerTest extends WorkflowTestBase {
   void waitsForAPermitAndForPromisesRepeatNoLine() {
     Limit bank = Limit.of("bank").withRate(1, Duration.ofSeconds(2));
     otherTypes.add(bank.actors());
-    start(
-        (input, flow) -> {
-          for (String name : List.of("a", "b")) {
-            flow.logger().info(name);
-            flow.run(name, _ -> {}, StepOptions.limit(bank));
-          }
-          var timer = flow.timer("timer", Duration.ofHours(1));
-          flow.logger().info("c");
-          timer.get();
-          flow.logger().info("d");
-          return input;
-        });
+    start((input, flow) -> {
+      for (String name : List.of("a", "b")) {
+        flow.logger().info(name);
+        flow.run(name, _ -> {}, StepOptions.limit(bank));
+      }
+      var timer = flow.timer("timer", Duration.ofHours(1));
+      flow.logger().info("c");
+      timer.get();
+      flow.logger().info("d");
+      return input;
+    });
     advanceUntil("both steps have run", () -> own.messages().contains("c"));
     pass(await(Phase.WAITING, "timer"));
     job().result(LONG);

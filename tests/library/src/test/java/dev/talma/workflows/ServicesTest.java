@@ -35,12 +35,11 @@ class ServicesTest extends WorkflowTestBase {
 
   @Test
   void stepAfterAPivotWaitsForHelpBeforeItsKeyIsForgotten() {
-    start(
-        (_, flow) -> {
-          flow.pivot("approved");
-          flow.run("transfer", this::payOut, ONE_DAY);
-          return "paid";
-        });
+    start((_, flow) -> {
+      flow.pivot("approved");
+      flow.run("transfer", this::payOut, ONE_DAY);
+      return "paid";
+    });
     await(Phase.STUCK, "keeps failing");
     time.advance(Duration.ofDays(1).minusMinutes(1));
     await(Phase.STUCK, "a second effect");
@@ -52,17 +51,16 @@ class ServicesTest extends WorkflowTestBase {
   @Test
   void keyOfAnAttemptThatACrashHasHiddenGetsOldToo() {
     Gate gate = Gate.closed("transfer", PATIENCE);
-    start(
-        (_, flow) -> {
-          flow.run(
-              "transfer",
-              _ -> {
-                effect("payout");
-                gate.pass();
-              },
-              ONE_DAY);
-          return "paid";
-        });
+    start((_, flow) -> {
+      flow.run(
+          "transfer",
+          _ -> {
+            effect("payout");
+            gate.pass();
+          },
+          ONE_DAY);
+      return "paid";
+    });
     gate.awaitArrival();
     crash();
     gate.open();
@@ -74,14 +72,13 @@ class ServicesTest extends WorkflowTestBase {
   @Test
   void nextAttemptWaitsAsLongAsTheFailureAsks() {
     Duration hour = Duration.ofHours(1);
-    start(
-        (_, flow) -> {
-          flow.run(
-              "transfer",
-              this::payOut,
-              StepOptions.retry(Retry.standard()).withRetryAfter(_ -> Optional.of(hour)));
-          return "paid";
-        });
+    start((_, flow) -> {
+      flow.run(
+          "transfer",
+          this::payOut,
+          StepOptions.retry(Retry.standard()).withRetryAfter(_ -> Optional.of(hour)));
+      return "paid";
+    });
     assertEquals(Optional.of(time.now().plus(hour)), await(Phase.WAITING, "next attempt").until());
   }
 
@@ -89,11 +86,10 @@ class ServicesTest extends WorkflowTestBase {
   void transactionThatReturnsNullUndoesNothing() {
     var source = new SQLiteDataSource();
     source.setUrl("jdbc:sqlite:" + folder.resolve("own.db"));
-    start(
-        (_, flow) -> {
-          flow.undo("refund", _ -> effect("refund"));
-          return flow.transaction("book", String.class, Retry.upTo(1), source, _ -> null);
-        });
+    start((_, flow) -> {
+      flow.undo("refund", _ -> effect("refund"));
+      return flow.transaction("book", String.class, Retry.upTo(1), source, _ -> null);
+    });
     await(Phase.STUCK, "has returned null");
     assertEquals(List.of(), effects);
   }
@@ -112,15 +108,14 @@ class ServicesTest extends WorkflowTestBase {
   @Test
   void wrapperIsAroundStepsParallelStepsAndUndos() {
     type = type.withWrapper((input, code) -> ScopedValue.where(TENANT, input).run(code));
-    start(
-        (_, flow) -> {
-          flow.run(
-              "charge",
-              _ -> effect("charge " + TENANT.get()),
-              StepOptions.undo((_, _) -> effect("refund " + TENANT.get())));
-          flow.async("reserve", String.class, _ -> effect("reserve " + TENANT.get())).get();
-          throw new WorkflowFailedException("sold out");
-        });
+    start((_, flow) -> {
+      flow.run(
+          "charge",
+          _ -> effect("charge " + TENANT.get()),
+          StepOptions.undo((_, _) -> effect("refund " + TENANT.get())));
+      flow.async("reserve", String.class, _ -> effect("reserve " + TENANT.get())).get();
+      throw new WorkflowFailedException("sold out");
+    });
     await(Phase.FAILED, "sold out");
     assertEquals(List.of("charge in", "reserve in", "refund in"), effects);
   }

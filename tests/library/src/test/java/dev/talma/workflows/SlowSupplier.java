@@ -92,12 +92,9 @@ final class SlowSupplier implements AutoCloseable {
 
   synchronized int mostWithin(Duration time) {
     return arrivals.stream()
-        .mapToInt(
-            first ->
-                (int)
-                    arrivals.stream()
-                        .filter(it -> it >= first && it - first < time.toNanos())
-                        .count())
+        .mapToInt(first ->
+            (int)
+                arrivals.stream().filter(it -> it >= first && it - first < time.toNanos()).count())
         .max()
         .orElse(0);
   }

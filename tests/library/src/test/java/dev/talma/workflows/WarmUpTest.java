@@ -69,10 +69,9 @@ class WarmUpTest {
     assertEquals(
         warmsUp,
         lines.stream()
-            .anyMatch(
-                it ->
-                    it.contains(
-                        "Initializing 'dev/talma/workflow/internal/model/RunReport$Finished'")));
+            .anyMatch(it ->
+                it.contains(
+                    "Initializing 'dev/talma/workflow/internal/model/RunReport$Finished'")));
     assertEquals(
         List.of(),
         lines.stream()
@@ -86,13 +85,12 @@ class WarmUpTest {
 
   private static Cluster node(
       String name, PGSimpleDataSource source, UnaryOperator<SystemSettings> settings) {
-    return Cluster.join(
-        node ->
-            node.withNode(name)
-                .withBind("127.0.0.1", 0)
-                .withPostgres(source)
-                .withTypes(ORDER.actors())
-                .withSystem(s -> settings.apply(s.withStore(Stores.postgres(source)))));
+    return Cluster.join(node ->
+        node.withNode(name)
+            .withBind("127.0.0.1", 0)
+            .withPostgres(source)
+            .withTypes(ORDER.actors())
+            .withSystem(s -> settings.apply(s.withStore(Stores.postgres(source)))));
   }
 
   static void main(String[] args) throws SQLException, InterruptedException {

@@ -187,19 +187,15 @@ final class WorkflowNode implements AutoCloseable {
   /// @param args the URL of the database, the port of this node, and the ports of all nodes
   public static void main(String... args) throws InterruptedException {
     Cluster node =
-        Cluster.join(
-            settings ->
-                settings
-                    .withNode("node-" + args[1])
-                    .withBind("127.0.0.1", Integer.parseInt(args[1]))
-                    .withSeeds(
-                        Stream.of(args)
-                            .skip(2)
-                            .map(port -> "127.0.0.1:" + port)
-                            .toArray(String[]::new))
-                    .withTiming(Timing.local())
-                    .withTypes(JOB.actors(), CALLS.actors(), TILL)
-                    .withSystem(system -> system.withStore(open(args[0]))));
+        Cluster.join(settings ->
+            settings
+                .withNode("node-" + args[1])
+                .withBind("127.0.0.1", Integer.parseInt(args[1]))
+                .withSeeds(
+                    Stream.of(args).skip(2).map(port -> "127.0.0.1:" + port).toArray(String[]::new))
+                .withTiming(Timing.local())
+                .withTypes(JOB.actors(), CALLS.actors(), TILL)
+                .withSystem(system -> system.withStore(open(args[0]))));
     if (node.awaitReady(Duration.ofMinutes(2))) {
       System.out.println("ready");
     }

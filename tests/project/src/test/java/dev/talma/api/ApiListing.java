@@ -57,7 +57,8 @@ final class ApiListing {
           | otp\\.ServerProtocol
           | spring\\.SecurityReset
           | ActorType:\\scompanion
-          )\\b""",
+          )\\b\
+          """,
           Pattern.COMMENTS);
 
   private static final Pattern SPRING_PROPERTY =
@@ -179,11 +180,10 @@ final class ApiListing {
   /// Lists what a user's `switch` or record pattern can cover completely.
   private void listClosedSets(String subject, ClassModel type) {
     type.findAttribute(Attributes.record())
-        .map(
-            record ->
-                record.components().stream()
-                    .map(each -> text(Signature.of(each.descriptorSymbol())) + " " + each.name())
-                    .collect(joining(", ")))
+        .map(record ->
+            record.components().stream()
+                .map(each -> text(Signature.of(each.descriptorSymbol())) + " " + each.name())
+                .collect(joining(", ")))
         .ifPresent(components -> lines.add(subject + ": components (" + components + ")"));
     if (type.flags().has(ENUM)) {
       Stream<String> constants =
@@ -231,11 +231,10 @@ final class ApiListing {
 
   private boolean isExported(String name) {
     return module
-        .map(
-            info ->
-                info.exports().stream()
-                    .filter(export -> export.exportsTo().isEmpty())
-                    .anyMatch(export -> export.exportedPackage().asSymbol().name().equals(name)))
+        .map(info ->
+            info.exports().stream()
+                .filter(export -> export.exportsTo().isEmpty())
+                .anyMatch(export -> export.exportedPackage().asSymbol().name().equals(name)))
         .orElse(!List.of(name.split("\\.")).contains("internal"));
   }
 
@@ -277,13 +276,12 @@ final class ApiListing {
   private static ClassSignature signature(ClassModel type) {
     return type.findAttribute(Attributes.signature())
         .map(generic -> generic.asClassSignature())
-        .orElseGet(
-            () ->
-                ClassSignature.of(
-                    Signature.ClassTypeSig.of(type.superclass().orElseThrow().asSymbol()),
-                    type.interfaces().stream()
-                        .map(each -> Signature.ClassTypeSig.of(each.asSymbol()))
-                        .toArray(Signature.ClassTypeSig[]::new)));
+        .orElseGet(() ->
+            ClassSignature.of(
+                Signature.ClassTypeSig.of(type.superclass().orElseThrow().asSymbol()),
+                type.interfaces().stream()
+                    .map(each -> Signature.ClassTypeSig.of(each.asSymbol()))
+                    .toArray(Signature.ClassTypeSig[]::new)));
   }
 
   /// {@return the direct supertypes, without `Object`}

@@ -39,23 +39,21 @@ class DocumentationTest {
   @TestFactory
   Stream<DynamicTest> javaInDocumentsIsCompiled() throws IOException {
     return documents()
-        .map(
-            document ->
-                DynamicTest.dynamicTest(
-                    name(document), () -> assertShown(blocks(JAVA_BLOCK, read(document)))));
+        .map(document ->
+            DynamicTest.dynamicTest(
+                name(document), () -> assertShown(blocks(JAVA_BLOCK, read(document)))));
   }
 
   @TestFactory
   Stream<DynamicTest> javaInJavadocIsCompiled() throws IOException {
     return sources()
         .filter(source -> read(source).contains(SNIPPET))
-        .map(
-            source ->
-                DynamicTest.dynamicTest(
-                    name(source),
-                    () -> {
-                      assertShown(snippets(read(source).replaceAll("(?m)^ */// ?", "")));
-                    }));
+        .map(source ->
+            DynamicTest.dynamicTest(
+                name(source),
+                () -> {
+                  assertShown(snippets(read(source).replaceAll("(?m)^ */// ?", "")));
+                }));
   }
 
   /// The ids of promises connect the pages with the tests: see [PromisesTest].
@@ -80,15 +78,14 @@ class DocumentationTest {
     assertAll(
         blocks.stream()
             .flatMap(block -> Stream.of(block.split("\n\\s*\n")))
-            .map(
-                block ->
-                    () -> {
-                      String wanted = normalized(block);
-                      assertFalse(wanted.isBlank(), "an empty example");
-                      if (!compiled.contains(wanted)) {
-                        fail("no compiled source has these lines:\n" + block);
-                      }
-                    }));
+            .map(block ->
+                () -> {
+                  String wanted = normalized(block);
+                  assertFalse(wanted.isBlank(), "an empty example");
+                  if (!compiled.contains(wanted)) {
+                    fail("no compiled source has these lines:\n" + block);
+                  }
+                }));
   }
 
   private static List<String> blocks(Pattern pattern, String text) {
@@ -125,9 +122,8 @@ class DocumentationTest {
     found.add(ROOT.resolve("CONTRIBUTING.md"));
     found.add(ROOT.resolve("SECURITY.md"));
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      docs.filter(
-              path ->
-                  path.toString().endsWith(".md") && !path.startsWith(ROOT.resolve("docs/site")))
+      docs.filter(path ->
+              path.toString().endsWith(".md") && !path.startsWith(ROOT.resolve("docs/site")))
           .filter(path -> !path.startsWith(ROOT.resolve("docs/format")))
           .sorted()
           .forEach(found::add);

@@ -56,10 +56,8 @@ class DurableSnippetsTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
 
   @Test
   void reminderComesAfterAnHour(TestSystem system) {

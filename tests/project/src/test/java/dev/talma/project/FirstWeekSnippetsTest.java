@@ -92,17 +92,16 @@ class FirstWeekSnippetsTest {
 
   @Test
   void transferPaysItsAmountAndItsFeeOnce() {
-    BAD_DAYS.check(
-        trial -> {
-          trial.start(new MemoryStore(), Account.TYPE, TARIFF);
-          trial.request(s -> s.actor(Account.TYPE, "ada").askOnce("in", new Account.Credit(100)));
-          assertEquals(true, trial.request(s -> transfer(s, "1")));
-          assertEquals(false, trial.request(s -> transfer(s, "2")));
-          ActorSystem system = trial.settle();
-          assertEquals(
-              List.of(18L, 80L, 2L),
-              List.of(balance(system, "ada"), balance(system, "bob"), balance(system, "fees")));
-        });
+    BAD_DAYS.check(trial -> {
+      trial.start(new MemoryStore(), Account.TYPE, TARIFF);
+      trial.request(s -> s.actor(Account.TYPE, "ada").askOnce("in", new Account.Credit(100)));
+      assertEquals(true, trial.request(s -> transfer(s, "1")));
+      assertEquals(false, trial.request(s -> transfer(s, "2")));
+      ActorSystem system = trial.settle();
+      assertEquals(
+          List.of(18L, 80L, 2L),
+          List.of(balance(system, "ada"), balance(system, "bob"), balance(system, "fees")));
+    });
   }
 
   private static long balance(ActorSystem system, String name) {
@@ -136,12 +135,11 @@ class FirstWeekSnippetsTest {
             throw new StepRejectedException("the card was declined"); // no retry
           }
         },
-        StepOptions.undo(
-            (key, _) -> { // also runs if the answer to the charge was lost
-              if (!shop.refund(key, flow.attempt().stepKey())) { // the key of the charge
-                throw new NothingToUndoException("no such charge");
-              }
-            }));
+        StepOptions.undo((key, _) -> { // also runs if the answer to the charge was lost
+          if (!shop.refund(key, flow.attempt().stepKey())) { // the key of the charge
+            throw new NothingToUndoException("no such charge");
+          }
+        }));
     if (flow.receive(Approval.class, Duration.ofDays(3)).isEmpty()) { // waits for a signal
       throw new WorkflowFailedException("nobody approved the order"); // runs the refund
     }

@@ -160,23 +160,21 @@ final class JavadocSnippets {
 
   static void select(Mailbox<Answer> mailbox) {
     int n =
-        mailbox.receive(
-            m ->
-                switch (m) {
-                  case Answer.Pong(int id, int value) when id == 7 -> take(value);
-                  default -> skip();
-                });
+        mailbox.receive(m ->
+            switch (m) {
+              case Answer.Pong(int id, int value) when id == 7 -> take(value);
+              default -> skip();
+            });
   }
 
   static Actor<Work> supervisedByCause() {
     return worker()
-        .supervised(
-            cause ->
-                switch (cause) {
-                  case IOException _ -> Restart.upTo(3).within(Duration.ofMinutes(1));
-                  case IllegalArgumentException _ -> Supervision.resume();
-                  default -> Supervision.stop();
-                });
+        .supervised(cause ->
+            switch (cause) {
+              case IOException _ -> Restart.upTo(3).within(Duration.ofMinutes(1));
+              case IllegalArgumentException _ -> Supervision.resume();
+              default -> Supervision.stop();
+            });
   }
 
   static void inPlace(ActorSystem system) {
@@ -201,11 +199,10 @@ final class JavadocSnippets {
 
   static final class Parent {
     Actor<Void> app =
-        Actor.parent(
-            ctx -> {
-              var store = ctx.spawn("store", store().supervised(Restart.always()));
-              ctx.spawn("api", api(store));
-            });
+        Actor.parent(ctx -> {
+          var store = ctx.spawn("store", store().supervised(Restart.always()));
+          ctx.spawn("api", api(store));
+        });
   }
 
   record Price(String item) implements Request<Price, Integer> {}

@@ -51,19 +51,17 @@ class OnePageTest {
     String code =
         DocumentationTest.read(
             DocumentationTest.sources()
-                .filter(
-                    it ->
-                        it.getParent().endsWith("main/java/com/example/tickets")
-                            || it.endsWith("tickets/TicketsTest.java")));
+                .filter(it ->
+                    it.getParent().endsWith("main/java/com/example/tickets")
+                        || it.endsWith("tickets/TicketsTest.java")));
     List<MatchResult> imports = IMPORT.matcher(code).results().toList();
     assertFalse(imports.isEmpty());
     for (MatchResult each : imports) {
       assertTrue(
           page.lines()
-              .anyMatch(
-                  row ->
-                      row.contains("| `" + each.group(1) + "` |")
-                          && row.contains("`" + each.group(2) + "`")),
+              .anyMatch(row ->
+                  row.contains("| `" + each.group(1) + "` |")
+                      && row.contains("`" + each.group(2) + "`")),
           each.group());
     }
   }

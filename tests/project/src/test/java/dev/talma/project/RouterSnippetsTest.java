@@ -25,16 +25,15 @@ class RouterSnippetsTest {
   }
 
   private static Actor<Job> worker() {
-    return Actor.handler(
-        () ->
-            (job, ctx) -> {
-              switch (job) {
-                case Job.Count count -> {
-                  int words = count.page().text().split(" ").length;
-                  ctx.reply(count, new Report(words, ctx.self().name()));
-                }
-              }
-            });
+    return Actor.handler(() ->
+        (job, ctx) -> {
+          switch (job) {
+            case Job.Count count -> {
+              int words = count.page().text().split(" ").length;
+              ctx.reply(count, new Report(words, ctx.self().name()));
+            }
+          }
+        });
   }
 
   @Test

@@ -30,11 +30,10 @@ class TestCodeTest {
   @Test
   void noTestSleeps() throws IOException {
     List<String> sleeping =
-        classesWith(
-            entry ->
-                entry instanceof MemberRefEntry member
-                    && member.name().equalsString("sleep")
-                    && SLEEPERS.contains(member.owner().asInternalName()));
+        classesWith(entry ->
+            entry instanceof MemberRefEntry member
+                && member.name().equalsString("sleep")
+                && SLEEPERS.contains(member.owner().asInternalName()));
     assertEquals(
         List.of(),
         sleeping.stream().filter(name -> !name.startsWith(MAY_SLEEP)).toList(),
@@ -44,11 +43,10 @@ class TestCodeTest {
   @Test
   void noTestUsesJavaUtilDate() throws IOException {
     List<String> users =
-        classesWith(
-            entry ->
-                entry instanceof Utf8Entry text
-                    && (text.equalsString("java/util/Date")
-                        || text.stringValue().contains("Ljava/util/Date;")));
+        classesWith(entry ->
+            entry instanceof Utf8Entry text
+                && (text.equalsString("java/util/Date")
+                    || text.stringValue().contains("Ljava/util/Date;")));
     users.remove("dev/talma/project/TestCodeTest"); // for the texts above
     assertEquals(
         List.of("dev/talma/codec/format/RefusalTest$Bad$ADate"),

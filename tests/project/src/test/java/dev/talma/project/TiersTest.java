@@ -72,15 +72,12 @@ class TiersTest {
     /// {@return a property of this profile, with the properties that it refers to filled in}
     private Optional<String> value(String property, String moduleXml) {
       return element(property, xml)
-          .map(
-              raw ->
-                  Pattern.compile("\\$\\{(.*?)}")
-                      .matcher(raw)
-                      .replaceAll(
-                          it ->
-                              Matcher.quoteReplacement(
-                                  element(it.group(1), moduleXml + POM).orElseThrow()))
-                      .replace("&amp;", "&"));
+          .map(raw ->
+              Pattern.compile("\\$\\{(.*?)}")
+                  .matcher(raw)
+                  .replaceAll(it ->
+                      Matcher.quoteReplacement(element(it.group(1), moduleXml + POM).orElseThrow()))
+                  .replace("&amp;", "&"));
     }
   }
 

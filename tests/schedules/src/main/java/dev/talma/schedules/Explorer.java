@@ -135,11 +135,10 @@ final class Explorer {
         .forEach((point, isReached) -> points.add((isReached ? "+ " : "- ") + point));
     Files.write(folder.resolve(POINTS), points);
     List<String> rows = new ArrayList<>();
-    efforts.forEach(
-        (name, it) ->
-            rows.add(
-                "%-32s %7d schedules %6d steps each %6d ms"
-                    .formatted(name, it.schedules, it.steps / it.schedules, it.time.toMillis())));
+    efforts.forEach((name, it) ->
+        rows.add(
+            "%-32s %7d schedules %6d steps each %6d ms"
+                .formatted(name, it.schedules, it.steps / it.schedules, it.time.toMillis())));
     Files.write(folder.resolve("scenarios.txt"), rows);
     long schedules = efforts.values().stream().mapToLong(Effort::schedules).sum();
     System.out.println("cores: " + cores + ", schedules: " + schedules);

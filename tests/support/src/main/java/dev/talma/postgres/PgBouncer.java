@@ -61,17 +61,17 @@ public final class PgBouncer implements AutoCloseable {
 
   private static String text(int serverPort, int port) {
     return """
-      [databases]
-      * = host=127.0.0.1 port=%s user=postgres
-      [pgbouncer]
-      listen_addr = 127.0.0.1
-      listen_port = %s
-      unix_socket_dir =
-      auth_type = any
-      pool_mode = transaction
-      server_round_robin = 1
-      ignore_startup_parameters = extra_float_digits
-      """
+    [databases]
+    * = host=127.0.0.1 port=%s user=postgres
+    [pgbouncer]
+    listen_addr = 127.0.0.1
+    listen_port = %s
+    unix_socket_dir =
+    auth_type = any
+    pool_mode = transaction
+    server_round_robin = 1
+    ignore_startup_parameters = extra_float_digits
+    """
         .formatted(serverPort, port);
   }
 

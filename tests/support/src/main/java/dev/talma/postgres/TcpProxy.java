@@ -35,12 +35,11 @@ public final class TcpProxy implements AutoCloseable {
       listener.setReceiveBufferSize(16 * 1024); // so a silent connection soon blocks its writer
     }
     listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    inBackground(
-        () -> {
-          while (!listener.isClosed()) {
-            untilClosed(() -> admit(listener.accept(), delay));
-          }
-        });
+    inBackground(() -> {
+      while (!listener.isClosed()) {
+        untilClosed(() -> admit(listener.accept(), delay));
+      }
+    });
   }
 
   private synchronized void admit(Socket outer, Duration delay) throws IOException {

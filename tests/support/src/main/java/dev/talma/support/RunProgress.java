@@ -34,11 +34,10 @@ public final class RunProgress {
     // Tests also print bytes that are not UTF-8.
     new BufferedReader(new InputStreamReader(System.in, ISO_8859_1))
         .lines()
-        .forEach(
-            line ->
-                progress
-                    .read(line, Duration.ofNanos(System.nanoTime() - start))
-                    .ifPresent(System.out::println));
+        .forEach(line ->
+            progress
+                .read(line, Duration.ofNanos(System.nanoTime() - start))
+                .ifPresent(System.out::println));
   }
 
   /// {@return what to show for a line of the log, which arrives at this time of the run}
@@ -47,10 +46,8 @@ public final class RunProgress {
     if (news.isPresent()) {
       lastLine = time;
     }
-    return news.map(
-        text ->
-            String.format(
-                Locale.ROOT, "%3d:%02d  %s", time.toMinutes(), time.toSecondsPart(), text));
+    return news.map(text ->
+        String.format(Locale.ROOT, "%3d:%02d  %s", time.toMinutes(), time.toSecondsPart(), text));
   }
 
   private Optional<String> news(String line, Duration time) {

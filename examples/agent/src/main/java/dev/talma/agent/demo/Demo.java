@@ -32,7 +32,8 @@ final class Demo {
         --agent.model=NAME   the model at that server. If it needs a key, set AGENT_KEY
         --server.port=PORT   serves at another port
 
-      examples/agent/README.md explains the code, and how to run two replicas on PostgreSQL.""";
+      examples/agent/README.md explains the code, and how to run two replicas on PostgreSQL.\
+      """;
 
   private Demo() {}
 

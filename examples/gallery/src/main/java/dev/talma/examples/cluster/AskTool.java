@@ -15,9 +15,8 @@ final class AskTool {
       visitor
           .cluster()
           .owner(question.type(), question.name())
-          .ifPresent(
-              owner ->
-                  System.out.println("answered by " + owner.name() + " at " + owner.address()));
+          .ifPresent(owner ->
+              System.out.println("answered by " + owner.name() + " at " + owner.address()));
       return 0;
     } catch (TalmaException e) {
       System.err.println("talma ask: " + e.getMessage());

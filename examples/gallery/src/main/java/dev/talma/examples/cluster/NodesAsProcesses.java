@@ -24,9 +24,8 @@ final class NodesAsProcesses implements Nodes {
   private NodesAsProcesses(UnaryOperator<ClusterSettings> configure) {
     this.configure = configure;
     this.here =
-        Cluster.join(
-            settings ->
-                configure.apply(settings.withTiming(Timing.local()).withNode("node-" + started)));
+        Cluster.join(settings ->
+            configure.apply(settings.withTiming(Timing.local()).withNode("node-" + started)));
     ExampleTypes.begin(here);
   }
 

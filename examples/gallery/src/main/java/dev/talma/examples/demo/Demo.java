@@ -66,9 +66,8 @@ public final class Demo {
     Path folder = Files.createTempDirectory("talma-demo");
     boolean fine;
     try (var observer =
-            Cluster.join(
-                settings ->
-                    ExampleTypes.known(settings).withNode("observer").withTiming(Timing.local()));
+            Cluster.join(settings ->
+                ExampleTypes.known(settings).withNode("observer").withTiming(Timing.local()));
         var fleet = new Fleet(observer, folder.resolve("counters.db"));
         var load = new Load(observer, COUNTERS, CLIENTS);
         var camera = new Camera(screen, observer, fleet, load, start)) {

@@ -87,13 +87,12 @@ final class Fleet implements AutoCloseable {
   /// {@return the status of a node}
   Status status(String name) {
     Optional<Status> end = Optional.ofNullable(ends.get(name));
-    return end.orElseGet(
-        () ->
-            observer.members().stream()
-                .filter(member -> member.name().equals(name))
-                .map(member -> of(member.status()))
-                .findFirst()
-                .orElse(Status.STARTING));
+    return end.orElseGet(() ->
+        observer.members().stream()
+            .filter(member -> member.name().equals(name))
+            .map(member -> of(member.status()))
+            .findFirst()
+            .orElse(Status.STARTING));
   }
 
   private static Status of(Member.Status status) {

@@ -19,11 +19,10 @@ final class LiveScreen implements Screen {
     this.painter = painter;
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  out.print(SHOW_CURSOR);
-                  out.flush();
-                }));
+            new Thread(() -> {
+              out.print(SHOW_CURSOR);
+              out.flush();
+            }));
   }
 
   @Override

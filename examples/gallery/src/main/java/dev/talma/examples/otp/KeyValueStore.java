@@ -69,12 +69,11 @@ final class KeyValueStore {
       ActorRef<Store<?>> store = system.spawn("store", store());
       try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < CLIENTS; i++) {
-          clients.execute(
-              () -> {
-                for (int round = 0; round < ROUNDS; round++) {
-                  GenServer.call(store, new Store.Add("visits", 1));
-                }
-              });
+          clients.execute(() -> {
+            for (int round = 0; round < ROUNDS; round++) {
+              GenServer.call(store, new Store.Add("visits", 1));
+            }
+          });
         }
       } // waits for the clients
       IO.println(CLIENTS + " clients have counted " + ROUNDS + " visits each");

@@ -57,12 +57,11 @@ final class TaskQueue {
 
   private static String work(String name, int broken, Agent<Map<String, Integer>> tries) {
     int attempt =
-        tries.getAndUpdate(
-            counts -> {
-              Map<String, Integer> next = new TreeMap<>(counts);
-              int now = next.merge(name, 1, Integer::sum);
-              return new Agent.Next<>(now, next);
-            });
+        tries.getAndUpdate(counts -> {
+          Map<String, Integer> next = new TreeMap<>(counts);
+          int now = next.merge(name, 1, Integer::sum);
+          return new Agent.Next<>(now, next);
+        });
     if (attempt <= broken) {
       throw new IllegalStateException(name + " is broken");
     }

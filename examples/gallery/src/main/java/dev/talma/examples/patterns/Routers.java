@@ -28,14 +28,13 @@ final class Routers {
   }
 
   static Actor<Print> printer() {
-    return Actor.handler(
-        () ->
-            (print, ctx) -> {
-              if (print.page() == 13) {
-                throw new IllegalStateException("page 13 jams");
-              }
-              ctx.reply(print, ctx.self().name());
-            });
+    return Actor.handler(() ->
+        (print, ctx) -> {
+          if (print.page() == 13) {
+            throw new IllegalStateException("page 13 jams");
+          }
+          ctx.reply(print, ctx.self().name());
+        });
   }
 
   /// A worker resumes after a crash, so a bad page costs no other page, even while the pool stops. If

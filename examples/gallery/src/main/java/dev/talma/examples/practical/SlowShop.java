@@ -43,22 +43,20 @@ final class SlowShop {
 
   /// Counts an article. Cheap articles are not counted.
   static Actor<GetStock> stock() {
-    return Actor.handler(
-        () ->
-            (get, ctx) -> {
-              int price = ctx.system().actor(PRICES, "all").ask(new GetPrice(get.article()));
-              ctx.reply(get, price > 5 ? 12 : 0);
-            });
+    return Actor.handler(() ->
+        (get, ctx) -> {
+          int price = ctx.system().actor(PRICES, "all").ask(new GetPrice(get.article()));
+          ctx.reply(get, price > 5 ? 12 : 0);
+        });
   }
 
   /// Knows the prices. An article costs more if only a few are left.
   static Actor<GetPrice> prices() {
-    return Actor.handler(
-        () ->
-            (get, ctx) -> {
-              int left = ctx.system().actor(STOCK, "all").ask(new GetStock(get.article()));
-              ctx.reply(get, left < 10 ? 8 : 6);
-            });
+    return Actor.handler(() ->
+        (get, ctx) -> {
+          int left = ctx.system().actor(STOCK, "all").ask(new GetStock(get.article()));
+          ctx.reply(get, left < 10 ? 8 : 6);
+        });
   }
 
   /// Takes orders, and passes each one on.

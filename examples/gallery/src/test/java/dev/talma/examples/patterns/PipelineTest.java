@@ -31,11 +31,10 @@ class PipelineTest {
       TestSystem system, Gate stall, Probe<Integer> sink) throws InterruptedException {
     var last =
         system.spawn(
-            Pipeline.stage(
-                item -> {
-                  stall.pass();
-                  sink.ref().send(item);
-                }));
+            Pipeline.stage(item -> {
+              stall.pass();
+              sink.ref().send(item);
+            }));
     var first = system.spawn(Pipeline.squares(last));
     int capacity = 2 * (ROOM + 1); // each stage has a full mailbox, and one item in progress
     IntStream.range(0, capacity).forEach(first::send);

@@ -53,14 +53,13 @@ class RoutersTest {
 
   /// Each thirteenth page jams.
   private static Actor<Print> slowPrinter(Gate paper) {
-    return Actor.handler(
-        () ->
-            (print, ctx) -> {
-              paper.pass();
-              if (print.page() % 13 == 0) {
-                throw new IllegalStateException("jam");
-              }
-              ctx.reply(print, "printed");
-            });
+    return Actor.handler(() ->
+        (print, ctx) -> {
+          paper.pass();
+          if (print.page() % 13 == 0) {
+            throw new IllegalStateException("jam");
+          }
+          ctx.reply(print, "printed");
+        });
   }
 }

@@ -42,13 +42,10 @@ class SagaTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(
-                      s ->
-                          s.withStore(new MemoryStore())
-                              .withTypes(services, Saga.trips(services))));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(
+                  s -> s.withStore(new MemoryStore()).withTypes(services, Saga.trips(services))));
 
   @Test
   void declinedTripIsCancelledInReverseOrderThroughMoves(TestSystem system) {

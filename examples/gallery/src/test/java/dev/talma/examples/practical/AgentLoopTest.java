@@ -24,10 +24,9 @@ class AgentLoopTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(store).withTypes(AgentLoop.MODEL.actors())));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(s -> s.withStore(store).withTypes(AgentLoop.MODEL.actors())));
 
   static String bookOnce(List<String> talk) {
     return talk.size() == 1 ? "book" : "answer: booked";

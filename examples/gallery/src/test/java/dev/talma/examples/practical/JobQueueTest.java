@@ -27,10 +27,9 @@ class JobQueueTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(store).withTypes(jobs, JobQueue.REPORT)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(s -> s.withStore(store).withTypes(jobs, JobQueue.REPORT)));
 
   private static List<String> report(TestSystem system) {
     return system.actor(JobQueue.REPORT, "today").ask(new Report.Read()).all();

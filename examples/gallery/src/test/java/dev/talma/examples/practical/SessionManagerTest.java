@@ -21,10 +21,9 @@ class SessionManagerTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)));
 
   @Test
   void visitsKeepASessionOpenThroughMoves(TestSystem system) {

@@ -266,17 +266,16 @@ public final class Feed<T> implements AutoCloseable {
         failures.put(each.getKey(), failure);
       }
     }
-    failures.forEach(
-        (partition, failure) -> {
-          var again = records.records(partition);
-          long first = again.isEmpty() ? 0 : again.getFirst().offset();
-          group.stopAtGap(failure, partition, first, consumer);
-          if (!again.isEmpty()) {
-            LOG.warn("The records of {} come again from offset {}", partition, first, failure);
-            consumer.seek(partition, first);
-            consumer.pause(List.of(partition));
-          }
-        });
+    failures.forEach((partition, failure) -> {
+      var again = records.records(partition);
+      long first = again.isEmpty() ? 0 : again.getFirst().offset();
+      group.stopAtGap(failure, partition, first, consumer);
+      if (!again.isEmpty()) {
+        LOG.warn("The records of {} come again from offset {}", partition, first, failure);
+        consumer.seek(partition, first);
+        consumer.pause(List.of(partition));
+      }
+    });
     Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>(records.nextOffsets());
     done.keySet().removeAll(failures.keySet());
     done.replaceAll(group::stored);
@@ -312,12 +311,11 @@ public final class Feed<T> implements AutoCloseable {
     }
     Map<String, Batch<?>> batches = new HashMap<>();
     List<CompletableFuture<?>> replies = new ArrayList<>();
-    byKey.forEach(
-        (key, items) -> {
-          Batch<T> batch = group.batch(partition, key, items);
-          batches.put(key, batch);
-          replies.add(ask.apply(key, batch));
-        });
+    byKey.forEach((key, items) -> {
+      Batch<T> batch = group.batch(partition, key, items);
+      batches.put(key, batch);
+      replies.add(ask.apply(key, batch));
+    });
     return new Work(
         CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)), bad, batches);
   }

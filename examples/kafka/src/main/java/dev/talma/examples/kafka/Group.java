@@ -108,9 +108,8 @@ final class Group {
         admin.listTopics().listings().get().stream().map(it -> base + "-" + it.topicId()).toList();
     return admin.listGroups().all().get().stream()
         .map(it -> it.groupId())
-        .anyMatch(
-            it ->
-                it.startsWith(base + "-") && it.length() == name.length() && !present.contains(it));
+        .anyMatch(it ->
+            it.startsWith(base + "-") && it.length() == name.length() && !present.contains(it));
   }
 
   /// {@return where a partition without a committed offset begins} Kafka's offsets may have expired.
@@ -146,13 +145,11 @@ final class Group {
   CompletableFuture<?> store(TopicPartition partition, long next) {
     long least = expected.getOrDefault(partition, 0L);
     return advance(nameOf(partition), least, next)
-        .thenAccept(
-            position -> {
-              if (position < least) {
-                throw restored(
-                    partition, "a time before the backup (here: offset " + position + ")");
-              }
-            });
+        .thenAccept(position -> {
+          if (position < least) {
+            throw restored(partition, "a time before the backup (here: offset " + position + ")");
+          }
+        });
   }
 
   /// Called when [#store] has succeeded. {@return the offset to commit}

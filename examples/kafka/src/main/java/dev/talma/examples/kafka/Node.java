@@ -40,15 +40,14 @@ final class Node {
       database.setJdbcUrl(url);
       Projection balances = Accounts.publisher(database, producer, "balances");
       try (Cluster node =
-              Cluster.join(
-                  settings ->
-                      settings
-                          .withNode(args[0])
-                          .withBind("127.0.0.1", 0)
-                          .withTiming(Timing.local())
-                          .withPostgres(database)
-                          .withSystem(s -> s.withStore(Stores.postgres(database)))
-                          .withTypes(Accounts.ACCOUNT, Feed.POSITIONS, balances.actors()));
+              Cluster.join(settings ->
+                  settings
+                      .withNode(args[0])
+                      .withBind("127.0.0.1", 0)
+                      .withTiming(Timing.local())
+                      .withPostgres(database)
+                      .withSystem(s -> s.withStore(Stores.postgres(database)))
+                      .withTypes(Accounts.ACCOUNT, Feed.POSITIONS, balances.actors()));
           var _ = Accounts.feed(node, kafka, "deposits")) {
         byte[] _ = System.in.readAllBytes();
       }

@@ -419,17 +419,14 @@ class FeedTest {
   void offsetsLetEachRecordCountOnceUnderFaults() {
     Simulation.defaults()
         .withSeeds(30)
-        .check(
-            trial -> {
-              trial.start(new MemoryStore(), ACCOUNT);
-              for (int offset = 0; offset < 8; offset++) {
-                var batch =
-                    new Batch<>(
-                        "t/0", List.of(new Batch.Item<>(offset, 1L << offset)), offset - 1L);
-                trial.submit(
-                    system -> system.actor(ACCOUNT, "ada").ask(new Accounts.Deposits(batch)));
-              }
-              assertEquals(255, show(trial.settle(), "ada").cents());
-            });
+        .check(trial -> {
+          trial.start(new MemoryStore(), ACCOUNT);
+          for (int offset = 0; offset < 8; offset++) {
+            var batch =
+                new Batch<>("t/0", List.of(new Batch.Item<>(offset, 1L << offset)), offset - 1L);
+            trial.submit(system -> system.actor(ACCOUNT, "ada").ask(new Accounts.Deposits(batch)));
+          }
+          assertEquals(255, show(trial.settle(), "ada").cents());
+        });
   }
 }

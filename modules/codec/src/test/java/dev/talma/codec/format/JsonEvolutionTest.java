@@ -189,7 +189,8 @@ class JsonEvolutionTest {
             }
           },
           "older data keep their values" : true
-        }""",
+        }\
+        """,
         old(OldStates.Account.class).schema());
   }
 

@@ -96,7 +96,8 @@ class JsonTest {
         "open":[{"type":"Deposit","amount":5},{"type":"Command","value":"CLOSE"}],\
         "colors":{"GREEN":2,"RED":1},"grid":[[{"first":1,"second":2},"x"]],\
         "parent":"account:a:b/c","since":"2026-11-20T10:15:30.500Z","limit":"PT1.5S",\
-        "id":"00000000-0000-0001-0000-000000000002","key":"AQID","ratio":"NaN"}""",
+        "id":"00000000-0000-0001-0000-000000000002","key":"AQID","ratio":"NaN"}\
+        """,
         translator.writeState(account()));
   }
 

@@ -129,12 +129,12 @@ class RandomChangesTest {
   private static String version(String name, RandomRecord record) {
     List<String> values = BASES.stream().map(base -> record.value("Item", base)).toList();
     return """
-      class %s implements java.util.function.Supplier<Object> {
-        %s
-        record State(Item item, List<Item> list, Map<String, Item> map) {}
-        public Object get() { return new State(%s, List.of(%s, %s), Map.of("k", %s)); }
-      }
-      """
+    class %s implements java.util.function.Supplier<Object> {
+      %s
+      record State(Item item, List<Item> list, Map<String, Item> map) {}
+      public Object get() { return new State(%s, List.of(%s, %s), Map.of("k", %s)); }
+    }
+    """
         .formatted(
             name,
             record.source("Item"),

@@ -113,12 +113,11 @@ final class RandomRecord {
   String source(String name) {
     String components =
         fields.stream()
-            .map(
-                it ->
-                    (it.knownAs.isEmpty() ? "" : "@KnownAs(\"" + it.knownAs + "\") ")
-                        + it.type
-                        + " "
-                        + it.name)
+            .map(it ->
+                (it.knownAs.isEmpty() ? "" : "@KnownAs(\"" + it.knownAs + "\") ")
+                    + it.type
+                    + " "
+                    + it.name)
             .collect(Collectors.joining(", "));
     return "@Removed({%s}) record %s(%s) { %s }"
         .formatted(String.join(", ", removed), name, components, constructor.formatted(name));

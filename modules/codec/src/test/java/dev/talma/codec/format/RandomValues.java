@@ -125,10 +125,9 @@ final class RandomValues {
   private static boolean isLeaf(LocalTypeDescriptor descriptor) {
     return !(descriptor instanceof LocalRecord record)
         || record.components().stream()
-            .noneMatch(
-                each ->
-                    each.type() instanceof NamedType(LocalTypeDescriptor part)
-                        && part instanceof LocalUnion);
+            .noneMatch(each ->
+                each.type() instanceof NamedType(LocalTypeDescriptor part)
+                    && part instanceof LocalUnion);
   }
 
   private Object[] elements(JavaType type, int depth) {

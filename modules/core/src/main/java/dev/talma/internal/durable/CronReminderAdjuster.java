@@ -82,13 +82,12 @@ final class CronReminderAdjuster {
     reminders.addIfAbsent(run, due, Done.DONE, internal);
     components.committer.addInternal(internal);
     Done _ =
-        components.reader.ownWrites(
-            store -> {
-              if (!components.committer.isOver()) {
-                JobMarks.delete(store.crashMarks().orElseThrow(), type.name(), run);
-              }
-              return Done.DONE;
-            });
+        components.reader.ownWrites(store -> {
+          if (!components.committer.isOver()) {
+            JobMarks.delete(store.crashMarks().orElseThrow(), type.name(), run);
+          }
+          return Done.DONE;
+        });
   }
 
   /// {@return whether a due reminder may run now} If not, it stays in the store.

@@ -48,11 +48,10 @@ public final class Listeners {
     ActorRef<E> ref = owner.system().start(owner, null, listening, child -> {});
     EventBus.Subscription subscription =
         owner.system().events().subscribe(type, AbstractActorRef.local(ref));
-    return Cancellable.endingWithRun(
-        () -> {
-          subscription.cancel();
-          ref.stop();
-        });
+    return Cancellable.endingWithRun(() -> {
+      subscription.cancel();
+      ref.stop();
+    });
   }
 
   private static <E> void tell(Consumer<? super E> listener, E event) {

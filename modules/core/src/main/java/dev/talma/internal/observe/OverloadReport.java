@@ -123,20 +123,19 @@ public final class OverloadReport {
   /// Also sets the gauges, because a new time series calls code of the program.
   private boolean clear() {
     long now = system.time().nanoTime();
-    periods.forEach(
-        (type, period) -> {
-          boolean isOver = now - period.last > QUIET_NANOS && periods.remove(type, period);
-          system
-              .problems()
-              .publish(Gauge.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
-          SystemStorage storage = system.storageIfAny();
-          if (storage != null) {
-            storage.publishBounds(type);
-          }
-          if (isOver) {
-            system.problems().clear(Problem.Kind.OVERLOAD, type);
-          }
-        });
+    periods.forEach((type, period) -> {
+      boolean isOver = now - period.last > QUIET_NANOS && periods.remove(type, period);
+      system
+          .problems()
+          .publish(Gauge.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
+      SystemStorage storage = system.storageIfAny();
+      if (storage != null) {
+        storage.publishBounds(type);
+      }
+      if (isOver) {
+        system.problems().clear(Problem.Kind.OVERLOAD, type);
+      }
+    });
     return !periods.isEmpty() && !system.isClosing();
   }
 

@@ -37,12 +37,11 @@ public final class RejectedCommitReporter {
 
   private boolean clear() {
     long now = system.time().nanoTime();
-    latest.forEach(
-        (type, time) -> {
-          if (now - time >= QUIET_NANOS && latest.remove(type, time)) {
-            system.problems().clear(Problem.Kind.REJECTED_COMMIT, type);
-          }
-        });
+    latest.forEach((type, time) -> {
+      if (now - time >= QUIET_NANOS && latest.remove(type, time)) {
+        system.problems().clear(Problem.Kind.REJECTED_COMMIT, type);
+      }
+    });
     return !latest.isEmpty() && !system.isClosing();
   }
 }

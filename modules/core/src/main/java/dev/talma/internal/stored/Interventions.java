@@ -178,11 +178,10 @@ public final class Interventions {
         Erasure.local(system).registry().knownTypes().stream()
             .filter(it -> it.name().equals(work.receiver().type()))
             .findAny()
-            .map(
-                type ->
-                    Operable.of(type)
-                        .flatMap(it -> it.describe(work.message()))
-                        .orElseGet(() -> "the message " + classOf(work.message(), type)))
+            .map(type ->
+                Operable.of(type)
+                    .flatMap(it -> it.describe(work.message()))
+                    .orElseGet(() -> "the message " + classOf(work.message(), type)))
             .orElse("a message");
     String sender = work.owner().equals(work.receiver()) ? "" : " from " + work.owner();
     return message + sender + " to " + work.receiver();

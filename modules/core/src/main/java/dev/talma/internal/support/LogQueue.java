@@ -32,14 +32,13 @@ final class LogQueue {
   /// Queues a line. Never waits and never throws.
   static void add(Runnable line) {
     try {
-      WRITER.execute(
-          () -> {
-            long dropped = DROPPED.getAndSet(0);
-            if (dropped > 0) {
-              SafeLog.dropped(dropped);
-            }
-            line.run();
-          });
+      WRITER.execute(() -> {
+        long dropped = DROPPED.getAndSet(0);
+        if (dropped > 0) {
+          SafeLog.dropped(dropped);
+        }
+        line.run();
+      });
     } catch (Throwable noMemory) {
       DROPPED.incrementAndGet();
     }

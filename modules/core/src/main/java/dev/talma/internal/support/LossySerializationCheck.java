@@ -60,13 +60,12 @@ public final class LossySerializationCheck {
 
   private void warnOnce(String why) {
     if (!isOver.getAndSet(true)) {
-      SafeLog.say(
-          () ->
-              LoggerFactory.getLogger("dev.talma")
-                  .warn(
-                      "A load or a move may alter a state. In the type {}, {} [altered_state]",
-                      PlainText.of(subject),
-                      PlainText.of(why)));
+      SafeLog.say(() ->
+          LoggerFactory.getLogger("dev.talma")
+              .warn(
+                  "A load or a move may alter a state. In the type {}, {} [altered_state]",
+                  PlainText.of(subject),
+                  PlainText.of(why)));
     }
   }
 }

@@ -96,12 +96,11 @@ class BusySenderDetectorTest {
         };
     var isOffered = new CompletableFuture<Boolean>();
     var sender =
-        new Scored(
-            worker -> {
-              worker.schedule(new Scored(_ -> {}));
-              worker.schedule(new Scored(_ -> {}));
-              isOffered.complete(dispatcher.slots[0].runQueue.size() == 2);
-            });
+        new Scored(worker -> {
+          worker.schedule(new Scored(_ -> {}));
+          worker.schedule(new Scored(_ -> {}));
+          isOffered.complete(dispatcher.slots[0].runQueue.size() == 2);
+        });
     sender.busySenderScore(score);
     dispatcher.submit(sender);
     return isOffered.get(15, TimeUnit.SECONDS);

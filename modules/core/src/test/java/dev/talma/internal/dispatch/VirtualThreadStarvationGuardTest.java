@@ -36,23 +36,21 @@ class VirtualThreadStarvationGuardTest {
   /// Keeps the carrier until the gate opens, and then runs code on it.
   private void holdCarrier(Runnable then) {
     var isHeld = new CompletableFuture<Boolean>();
-    pool.execute(
-        () -> {
-          isHeld.complete(true);
-          gate.acquireUninterruptibly();
-          then.run();
-        });
+    pool.execute(() -> {
+      isHeld.complete(true);
+      gate.acquireUninterruptibly();
+      then.run();
+    });
     isHeld.join();
   }
 
   private void submitLogins(int count) {
     for (int i = 0; i < count; i++) {
-      pool.execute(
-          () -> {
-            long end = System.nanoTime() + 10 * CarrierFairShare.LONG_TURN_NANOS;
-            await(() -> System.nanoTime() - end > 0);
-            turns.add("login");
-          });
+      pool.execute(() -> {
+        long end = System.nanoTime() + 10 * CarrierFairShare.LONG_TURN_NANOS;
+        await(() -> System.nanoTime() - end > 0);
+        turns.add("login");
+      });
     }
   }
 
@@ -65,13 +63,12 @@ class VirtualThreadStarvationGuardTest {
 
   @Test
   void longTurnEndsItsAdmissionAndVoidsTheQueuedOnes() {
-    holdCarrier(
-        () -> {
-          for (int loop = 0; loop < 3; loop++) {
-            queues.admitOutsiders(pending);
-          }
-          var _ = ForkJoinTask.adapt(() -> turns.add("actor")).fork();
-        });
+    holdCarrier(() -> {
+      for (int loop = 0; loop < 3; loop++) {
+        queues.admitOutsiders(pending);
+      }
+      var _ = ForkJoinTask.adapt(() -> turns.add("actor")).fork();
+    });
     submitLogins(3);
     gate.release();
     await(() -> turns.size() == 4);
@@ -80,13 +77,12 @@ class VirtualThreadStarvationGuardTest {
 
   @Test
   void eachAdmissionReportsTheQueueOfItsCarrierAlsoIfItIsVoid() {
-    holdCarrier(
-        () -> {
-          for (int loop = 0; loop < 3; loop++) {
-            queues.admitOutsiders(pending);
-            var _ = ForkJoinTask.adapt(() -> turns.add("queue " + queues.lastQueueLength())).fork();
-          }
-        });
+    holdCarrier(() -> {
+      for (int loop = 0; loop < 3; loop++) {
+        queues.admitOutsiders(pending);
+        var _ = ForkJoinTask.adapt(() -> turns.add("queue " + queues.lastQueueLength())).fork();
+      }
+    });
     submitLogins(1);
     gate.release();
     await(() -> turns.size() == 4);

@@ -29,11 +29,10 @@ class SpinnerTest {
     var hasSecondSpun = new AtomicBoolean(true);
 
     assertTrue(
-        patient.await(
-            () -> {
-              hasSecondSpun.set(patient.await(() -> true));
-              return true;
-            }));
+        patient.await(() -> {
+          hasSecondSpun.set(patient.await(() -> true));
+          return true;
+        }));
     assertFalse(hasSecondSpun.get());
   }
 
@@ -61,10 +60,9 @@ class SpinnerTest {
     assertThrows(
         IllegalStateException.class,
         () ->
-            patient.await(
-                () -> {
-                  throw new IllegalStateException();
-                }));
+            patient.await(() -> {
+              throw new IllegalStateException();
+            }));
 
     assertTrue(patient.await(() -> true));
   }
@@ -78,11 +76,10 @@ class SpinnerTest {
   private boolean spinsInVain() {
     var isChecked = new AtomicBoolean();
     assertFalse(
-        hasty.await(
-            () -> {
-              isChecked.set(true);
-              return false;
-            }));
+        hasty.await(() -> {
+          isChecked.set(true);
+          return false;
+        }));
     return isChecked.get();
   }
 }

@@ -29,26 +29,25 @@ class TimeoutBatchTest {
     Queue<String> faults = new ConcurrentLinkedQueue<>();
     try (var threads = Executors.newFixedThreadPool(2)) {
       for (int i = 0; i < 2; i++) {
-        threads.execute(
-            () -> {
-              for (int n = 0; fired.availablePermits() == 0; n++) {
-                long deadline = System.nanoTime() + SHORTEST;
-                var runs = new AtomicInteger();
-                Runnable check =
-                    () -> {
-                      if (runs.incrementAndGet() > 1 || System.nanoTime() - deadline < 0) {
-                        faults.add("a timeout has fired twice, or too early");
-                      }
-                      fired.release();
-                    };
-                if (n % 100 == 0) {
-                  added.incrementAndGet();
-                  Cancellable _ = schedule(SHORTEST, check);
-                } else {
-                  schedule(1_000 * SHORTEST, () -> {}).cancel();
-                }
-              }
-            });
+        threads.execute(() -> {
+          for (int n = 0; fired.availablePermits() == 0; n++) {
+            long deadline = System.nanoTime() + SHORTEST;
+            var runs = new AtomicInteger();
+            Runnable check =
+                () -> {
+                  if (runs.incrementAndGet() > 1 || System.nanoTime() - deadline < 0) {
+                    faults.add("a timeout has fired twice, or too early");
+                  }
+                  fired.release();
+                };
+            if (n % 100 == 0) {
+              added.incrementAndGet();
+              Cancellable _ = schedule(SHORTEST, check);
+            } else {
+              schedule(1_000 * SHORTEST, () -> {}).cancel();
+            }
+          }
+        });
       }
     }
 

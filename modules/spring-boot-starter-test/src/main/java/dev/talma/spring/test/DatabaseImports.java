@@ -70,9 +70,8 @@ final class DatabaseImports extends AutoConfigurationImportSelector {
     return !environment.getProperty("talma.test.replace-database", Boolean.class, true)
         || TestDatabase.urlOf(environment).startsWith("jdbc:tc:")
         || environment.getPropertySources().stream()
-            .anyMatch(
-                each ->
-                    each.getName().endsWith("Test Properties")
-                        && each.containsProperty(TestDatabase.URL));
+            .anyMatch(each ->
+                each.getName().endsWith("Test Properties")
+                    && each.containsProperty(TestDatabase.URL));
   }
 }

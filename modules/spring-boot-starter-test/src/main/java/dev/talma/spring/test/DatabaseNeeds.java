@@ -104,11 +104,10 @@ record DatabaseNeeds(Set<Class<?>> needed, Set<Class<?>> given, boolean hasOwnSe
 
   private static boolean isInjected(AnnotatedElement element) {
     return Stream.of(element.getAnnotations())
-        .anyMatch(
-            each ->
-                each.annotationType()
-                    .getSimpleName()
-                    .matches("Autowired|Inject|Resource|PersistenceContext"));
+        .anyMatch(each ->
+            each.annotationType()
+                .getSimpleName()
+                .matches("Autowired|Inject|Resource|PersistenceContext"));
   }
 
   private static boolean isOneOf(Class<?> type, Set<String> names) {

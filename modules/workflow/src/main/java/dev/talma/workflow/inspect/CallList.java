@@ -55,11 +55,9 @@ public record CallList(List<Line> lines, List<String> undone, int leftOut) {
     Positions.heads(
             store,
             waiting.stream().map(it -> lines.get(it).other.orElseThrow()).distinct().toList())
-        .forEach(
-            (other, head) ->
-                others.put(
-                    other,
-                    new Status(head.state().phase().name(), head.state().status().detail())));
+        .forEach((other, head) ->
+            others.put(
+                other, new Status(head.state().phase().name(), head.state().status().detail())));
     for (int place : waiting) {
       Line line = lines.get(place);
       Optional<Status> status = line.other.map(others::get);

@@ -25,10 +25,9 @@ public final class KeyFilter {
   @SuppressWarnings("exports") // only this module calls it
   public static InputIndexes indexesOf(StoreAdmin store) {
     return InputIndexes.of(store)
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "This store cannot find workflows by key. Use a store of Talma, or return its admin() from the store that wraps it"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "This store cannot find workflows by key. Use a store of Talma, or return its admin() from the store that wraps it"));
   }
 
   /// {@return the names of the indexes by which a tool can filter a type}

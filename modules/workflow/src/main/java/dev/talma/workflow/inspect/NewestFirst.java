@@ -120,14 +120,13 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
                     LinkedHashMap::new,
                     mapping(it -> it.label().orElseThrow(), toList())));
     List<StoreAdmin.Group> possible = new ArrayList<>();
-    phasesOfTypes.forEach(
-        (type, phases) -> {
-          boolean hadOpen = phases.stream().anyMatch(PhaseLabels::isOpen);
-          WorkflowFilter.phases().stream()
-              .filter(it -> hadOpen || PhaseLabels.isOpen(it) || phases.contains(it))
-              .sorted()
-              .forEach(it -> possible.add(new StoreAdmin.Group(type, Optional.of(it), 1)));
-        });
+    phasesOfTypes.forEach((type, phases) -> {
+      boolean hadOpen = phases.stream().anyMatch(PhaseLabels::isOpen);
+      WorkflowFilter.phases().stream()
+          .filter(it -> hadOpen || PhaseLabels.isOpen(it) || phases.contains(it))
+          .sorted()
+          .forEach(it -> possible.add(new StoreAdmin.Group(type, Optional.of(it), 1)));
+    });
     return possible;
   }
 

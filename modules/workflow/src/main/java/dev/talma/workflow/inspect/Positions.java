@@ -89,12 +89,11 @@ public final class Positions {
       return found;
     }
     own.heads(workflows)
-        .forEach(
-            (workflow, head) -> {
-              Entry last = Inspection.entry(new JournalEntry(1, head.lastTag(), "null"));
-              WorkflowJson.parse(head.state())
-                  .ifPresent(it -> found.put(workflow, new Head(it, Optional.of(last))));
-            });
+        .forEach((workflow, head) -> {
+          Entry last = Inspection.entry(new JournalEntry(1, head.lastTag(), "null"));
+          WorkflowJson.parse(head.state())
+              .ifPresent(it -> found.put(workflow, new Head(it, Optional.of(last))));
+        });
     return found;
   }
 
@@ -114,7 +113,8 @@ public final class Positions {
     Failure failure = call.failure().orElseThrow();
     boolean isParallel = !head.state.pending().equals(Optional.of(call));
     Optional<Instant> since =
-        call.since().filter(it -> isParallel || !Step.isLowerBound(it, head.last.stream().toList()));
+        call.since()
+            .filter(it -> isParallel || !Step.isLowerBound(it, head.last.stream().toList()));
     return new Position(words(call), failure.exception(), failure.message(), since);
   }
 
@@ -160,12 +160,8 @@ public final class Positions {
   private String firstAttempt(Progress state, Optional<Entry> last) {
     boolean isFirstStep = last.filter(Positions::isStart).isPresent();
     return last.flatMap(Entry::next)
-        .or(
-            () ->
-                state
-                    .frontier()
-                    .filter(it -> isFirstStep && it.place() == 0)
-                    .flatMap(Frontier::call))
+        .or(() ->
+            state.frontier().filter(it -> isFirstStep && it.place() == 0).flatMap(Frontier::call))
         .map(this::words)
         .orElse(isFirstStep ? "the first step" : Position.FUNCTION);
   }

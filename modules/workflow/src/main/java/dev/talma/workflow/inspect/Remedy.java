@@ -32,14 +32,12 @@ public record Remedy(String action, String step, String suffix) {
   /// {@return the actions that a workflow in a phase may take; all if the phase is empty}
   public static List<String> forPhase(Optional<String> phase) {
     return ACTIONS.stream()
-        .filter(
-            action ->
-                phase
-                    .map(
-                        it ->
-                            fits(action, it)
-                                && (!action.equals("skip-undo") || it.equals(StoreAdmin.STUCK)))
-                    .orElse(true))
+        .filter(action ->
+            phase
+                .map(it ->
+                    fits(action, it)
+                        && (!action.equals("skip-undo") || it.equals(StoreAdmin.STUCK)))
+                .orElse(true))
         .toList();
   }
 
@@ -116,10 +114,9 @@ public record Remedy(String action, String step, String suffix) {
     var workflow = new ActorId(wanted.type(), names.getFirst());
     return WorkflowJson.read(store, workflow)
         .flatMap(Remedy::successorOf)
-        .map(
-            it ->
-                "The workflow %s stays as it is, because %s has taken its place"
-                    .formatted(workflow, new ActorId(wanted.type(), it)));
+        .map(it ->
+            "The workflow %s stays as it is, because %s has taken its place"
+                .formatted(workflow, new ActorId(wanted.type(), it)));
   }
 
   static boolean fits(String action, String phase) {

@@ -70,8 +70,8 @@ public record Step(
     Optional<Timing> timing =
         entry
             .timing()
-            .filter(
-                it -> !value.type().equals(Encoded.SKIPPED) || it.attempts() > 0 || it.millis() > 0);
+            .filter(it ->
+                !value.type().equals(Encoded.SKIPPED) || it.attempts() > 0 || it.millis() > 0);
     return new Step(
         number,
         isNote ? mark : words(entry.call()),

@@ -51,14 +51,13 @@ public record StoredLimit(
         .read(new ActorId(name, LimitActor.NAME))
         .flatMap(Loaded::state)
         .flatMap(it -> StoredJson.read(StoredJson.LIMITS, it))
-        .map(
-            it ->
-                new StoredLimit(
-                    name,
-                    boundsOf(it.rules()),
-                    boundsOf(it.declared()),
-                    it.holders().size(),
-                    it.waiting()));
+        .map(it ->
+            new StoredLimit(
+                name,
+                boundsOf(it.rules()),
+                boundsOf(it.declared()),
+                it.holders().size(),
+                it.waiting()));
   }
 
   private static Map<String, String> boundsOf(LimitRules rules) {
@@ -113,10 +112,9 @@ public record StoredLimit(
         Optional.of(parts)
             .filter(it -> it.length == 2 && it[0].matches("[1-9]\\d{0,8}"))
             .flatMap(it -> duration(it[1]))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "A rate is like 100/1s, 20/5m or none, and not \"" + text + "\""));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "A rate is like 100/1s, 20/5m or none, and not \"" + text + "\""));
     out.writeStartObject()
         .writeNumberProperty("count", Integer.parseInt(parts[0]))
         .writeStringProperty("time", time.toString())

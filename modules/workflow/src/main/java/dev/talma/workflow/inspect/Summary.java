@@ -150,21 +150,20 @@ public final class Summary {
         .collect(
             Collectors.groupingBy(
                 it -> it.getKey().exception, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (exception, rest) -> {
-              var sum = new Tally();
-              rest.forEach(it -> sum.add(it.getValue()));
-              List<String> notAt =
-                  named.stream()
-                      .map(Map.Entry::getKey)
-                      .filter(it -> it.exception.equals(exception))
-                      .map(Key::call)
-                      .toList();
-              rows.add(
-                  rest.size() == 1
-                      ? row(rest.getFirst())
-                      : row(Optional.empty(), notAt, exception, sum));
-            });
+        .forEach((exception, rest) -> {
+          var sum = new Tally();
+          rest.forEach(it -> sum.add(it.getValue()));
+          List<String> notAt =
+              named.stream()
+                  .map(Map.Entry::getKey)
+                  .filter(it -> it.exception.equals(exception))
+                  .map(Key::call)
+                  .toList();
+          rows.add(
+              rest.size() == 1
+                  ? row(rest.getFirst())
+                  : row(Optional.empty(), notAt, exception, sum));
+        });
     return rows;
   }
 

@@ -59,7 +59,8 @@ public record Timeline(
         open.add(branch);
       }
     }
-    // The entries of format 4 name no step, so they cannot tell a lower bound from a beginning. Each
+    // The entries of format 4 name no step, so they cannot tell a lower bound from a beginning.
+    // Each
     // run of current code leaves one of these two marks.
     boolean namesSteps =
         state.parts().legacyCalls().isPresent()

@@ -47,10 +47,9 @@ public final class WorkflowJson {
   private Optional<Progress> outline() {
     return phase()
         .flatMap(PhaseLabels::of)
-        .map(
-            it ->
-                Progress.of(at("/id").orElseThrow(), Map.of(), new ExecutionState.NotStarted())
-                    .with(new WorkflowStatus(it, detail().orElse(""), until())));
+        .map(it ->
+            Progress.of(at("/id").orElseThrow(), Map.of(), new ExecutionState.NotStarted())
+                .with(new WorkflowStatus(it, detail().orElse(""), until())));
   }
 
   /// {@return whether a workflow in this phase has not ended}

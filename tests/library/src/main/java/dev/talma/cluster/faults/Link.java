@@ -179,14 +179,13 @@ public final class Link {
   public static void start(Work work) {
     var _ =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    work.run();
-                  } catch (IOException e) {
-                    // the connection or the proxy was closed
-                  }
-                });
+            .start(() -> {
+              try {
+                work.run();
+              } catch (IOException e) {
+                // the connection or the proxy was closed
+              }
+            });
   }
 
   /// Closes a socket.

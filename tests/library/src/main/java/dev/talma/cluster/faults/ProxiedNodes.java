@@ -67,15 +67,14 @@ public final class ProxiedNodes implements AutoCloseable {
       String[] seeds =
           nodes.values().stream().map(node -> node.address().toString()).toArray(String[]::new);
       Cluster node =
-          Cluster.join(
-              settings ->
-                  own.apply(
-                      common.apply(
-                          settings
-                              .withNode(name)
-                              .withBind("127.0.0.1", port)
-                              .withAdvertised("127.0.0.1", proxy)
-                              .withSeeds(seeds))));
+          Cluster.join(settings ->
+              own.apply(
+                  common.apply(
+                      settings
+                          .withNode(name)
+                          .withBind("127.0.0.1", port)
+                          .withAdvertised("127.0.0.1", proxy)
+                          .withSeeds(seeds))));
       nodes.put(name, node);
       return node;
     } catch (IOException e) {
@@ -135,13 +134,12 @@ public final class ProxiedNodes implements AutoCloseable {
     }
     ServerSocket proxy = new ServerSocket(0, 200, HOST);
     proxies.put(name, proxy);
-    Link.start(
-        () -> {
-          while (true) {
-            Socket from = proxy.accept();
-            Link.start(() -> connect(from, name));
-          }
-        });
+    Link.start(() -> {
+      while (true) {
+        Socket from = proxy.accept();
+        Link.start(() -> connect(from, name));
+      }
+    });
     return proxy;
   }
 

@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -21,6 +18,9 @@ import dev.talma.NotAnsweredException;
 import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Await;
@@ -44,14 +44,13 @@ class AskFailureTest extends StyledContract {
   private static CompletableFuture<String> asking(ActorRef<Cue> actor, Cue.Question question) {
     CompletableFuture<String> answer = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                answer.complete(actor.ask(question, AGES));
-              } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            answer.complete(actor.ask(question, AGES));
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
     return answer;
   }
 
@@ -101,10 +100,9 @@ class AskFailureTest extends StyledContract {
     Gate gate = system.gate("busy");
     CompletableFuture<Throwable> blocking = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () ->
-                blocking.complete(
-                    assertThrows(AskTimeoutException.class, () -> actor.ask(heldAt(gate)))));
+        .start(() ->
+            blocking.complete(
+                assertThrows(AskTimeoutException.class, () -> actor.ask(heldAt(gate)))));
     gate.awaitArrival();
     var async = actor.askAsync(IGNORED);
     system.advance(Duration.ofMillis(4999));
@@ -122,11 +120,9 @@ class AskFailureTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
     asker.send(
-        Cue.act(
-            _ ->
-                assertThrows(
-                    AskTimeoutException.class,
-                    () -> actor.ask(heldAt(gate), Duration.ofSeconds(1)))));
+        Cue.act(_ ->
+            assertThrows(
+                AskTimeoutException.class, () -> actor.ask(heldAt(gate), Duration.ofSeconds(1)))));
     gate.awaitArrival();
     system.advance(Duration.ofSeconds(1), asker, actor);
     settled(asker);
@@ -245,10 +241,9 @@ class AskFailureTest extends StyledContract {
     IllegalStateException cause = new IllegalStateException("on purpose");
     var failing =
         actor.askAsync(
-            Cue.question(
-                (question, ctx) -> {
-                  throw cause;
-                }),
+            Cue.question((question, ctx) -> {
+              throw cause;
+            }),
             AGES);
     var waiting = actor.askAsync(Cue.echo("after the restart"), AGES);
     gate.open();
@@ -269,11 +264,10 @@ class AskFailureTest extends StyledContract {
     CompletableFuture<String> enough = new CompletableFuture<>();
     var answer =
         actor.askAsync(
-            Cue.question(
-                (question, ctx) -> {
-                  begun.complete("begun");
-                  enough.join(); // ignores interrupts
-                }),
+            Cue.question((question, ctx) -> {
+              begun.complete("begun");
+              enough.join(); // ignores interrupts
+            }),
             AGES);
     value(begun);
     actor.kill();
@@ -325,13 +319,11 @@ class AskFailureTest extends StyledContract {
     CompletableFuture<AskInterruptedException> failure = new CompletableFuture<>();
     Thread asker =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  failure.complete(
-                      assertThrows(
-                          AskInterruptedException.class, () -> actor.ask(heldAt(gate), AGES)));
-                  flag.complete(Thread.currentThread().isInterrupted());
-                });
+            .start(() -> {
+              failure.complete(
+                  assertThrows(AskInterruptedException.class, () -> actor.ask(heldAt(gate), AGES)));
+              flag.complete(Thread.currentThread().isInterrupted());
+            });
     gate.awaitArrival();
     asker.interrupt();
     assertSays(value(failure), "contract:/actor", "Cue$Question", "interrupted");
@@ -346,13 +338,12 @@ class AskFailureTest extends StyledContract {
     CompletableFuture<AskInterruptedException> failure = new CompletableFuture<>();
     CompletableFuture<Boolean> flag = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              Thread.currentThread().interrupt();
-              failure.complete(
-                  assertThrows(AskInterruptedException.class, () -> actor.ask(question, AGES)));
-              flag.complete(Thread.currentThread().isInterrupted());
-            });
+        .start(() -> {
+          Thread.currentThread().interrupt();
+          failure.complete(
+              assertThrows(AskInterruptedException.class, () -> actor.ask(question, AGES)));
+          flag.complete(Thread.currentThread().isInterrupted());
+        });
     assertSays(value(failure), "contract:/actor", "Cue$Question", "was not sent");
     assertTrue(value(flag));
     settled(actor);
@@ -438,10 +429,9 @@ class AskFailureTest extends StyledContract {
   private static void assertOnStack(String method, Throwable failure) {
     assertTrue(
         Arrays.stream(failure.getStackTrace())
-            .anyMatch(
-                frame ->
-                    frame.getMethodName().equals(method)
-                        && frame.getClassName().equals(AskFailureTest.class.getName())),
+            .anyMatch(frame ->
+                frame.getMethodName().equals(method)
+                    && frame.getClassName().equals(AskFailureTest.class.getName())),
         () -> method + " is not on " + Arrays.toString(failure.getStackTrace()));
   }
 
@@ -449,10 +439,9 @@ class AskFailureTest extends StyledContract {
   @Tag("F-10")
   void failureTextStaysShortInLongChainOfAsks() {
     Cue.Question question =
-        Cue.question(
-            (_, _) -> {
-              throw new IllegalStateException("on purpose");
-            });
+        Cue.question((_, _) -> {
+          throw new IllegalStateException("on purpose");
+        });
     for (int i = 0; i < 50; i++) {
       ActorRef<Cue> next = start("actor-" + i);
       Cue.Question inner = question;

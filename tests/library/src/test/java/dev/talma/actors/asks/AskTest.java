@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.ReplyTo;
 import dev.talma.RequestFailedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
@@ -82,11 +82,10 @@ class AskTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
     Cue.Question same =
-        Cue.question(
-            (question, ctx) -> {
-              journal.add("asked");
-              ctx.reply(question, "answer " + journal.of("asked").size());
-            });
+        Cue.question((question, ctx) -> {
+          journal.add("asked");
+          ctx.reply(question, "answer " + journal.of("asked").size());
+        });
     var first = actor.askAsync(same, AGES);
     var second = actor.askAsync(same, AGES);
     gate.open();
@@ -101,13 +100,11 @@ class AskTest extends StyledContract {
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ctx.reply(question, "first");
-                  refused.complete(
-                      assertThrows(
-                          IllegalStateException.class, () -> ctx.reply(question, "second")));
-                }));
+            Cue.question((question, ctx) -> {
+              ctx.reply(question, "first");
+              refused.complete(
+                  assertThrows(IllegalStateException.class, () -> ctx.reply(question, "second")));
+            }));
     assertEquals("first", answer);
     assertSays(
         value(refused), "contract:/actor", "Cue$Question", "has replied", "nothing was sent");
@@ -121,16 +118,14 @@ class AskTest extends StyledContract {
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
     Cue.Question[] kept = new Cue.Question[1];
     actor.ask(
-        Cue.question(
-            (question, ctx) -> {
-              kept[0] = question;
-              ctx.reply(question, "now");
-            }));
+        Cue.question((question, ctx) -> {
+          kept[0] = question;
+          ctx.reply(question, "now");
+        }));
     actor.send(
-        Cue.act(
-            ctx ->
-                refused.complete(
-                    assertThrows(IllegalStateException.class, () -> ctx.reply(kept[0], "later")))));
+        Cue.act(ctx ->
+            refused.complete(
+                assertThrows(IllegalStateException.class, () -> ctx.reply(kept[0], "later")))));
     assertSays(value(refused), "contract:/actor", "Cue$Question", "call ctx.deferReply(request)");
   }
 
@@ -157,11 +152,10 @@ class AskTest extends StyledContract {
     ActorRef<Cue> colleague = start("colleague");
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ReplyTo<String> replyTo = ctx.deferReply(question);
-                  colleague.send(Cue.act(other -> replyTo.reply("from " + other.self().name())));
-                }));
+            Cue.question((question, ctx) -> {
+              ReplyTo<String> replyTo = ctx.deferReply(question);
+              colleague.send(Cue.act(other -> replyTo.reply("from " + other.self().name())));
+            }));
     assertEquals("from colleague", answer);
   }
 
@@ -187,13 +181,12 @@ class AskTest extends StyledContract {
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ReplyTo<String> replyTo = ctx.deferReply(question);
-                  refused.complete(
-                      assertThrows(IllegalStateException.class, () -> ctx.deferReply(question)));
-                  replyTo.reply("the right still holds");
-                }));
+            Cue.question((question, ctx) -> {
+              ReplyTo<String> replyTo = ctx.deferReply(question);
+              refused.complete(
+                  assertThrows(IllegalStateException.class, () -> ctx.deferReply(question)));
+              replyTo.reply("the right still holds");
+            }));
     assertEquals("the right still holds", answer);
     assertSays(value(refused), "contract:/actor", "deferred");
   }
@@ -250,11 +243,10 @@ class AskTest extends StyledContract {
     var dependent =
         actor
             .askAsync(Cue.echo("answer"), AGES)
-            .thenAccept(
-                _ -> {
-                  thread.complete(Thread.currentThread().isVirtual() ? "virtual" : "platform");
-                  passing(after);
-                });
+            .thenAccept(_ -> {
+              thread.complete(Thread.currentThread().isVirtual() ? "virtual" : "platform");
+              passing(after);
+            });
     busy.open();
     after.awaitArrival();
     settled(actor);
@@ -301,16 +293,14 @@ class AskTest extends StyledContract {
     CompletableFuture<NullPointerException> refused = new CompletableFuture<>();
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  refused.complete(
-                      assertThrows(
-                          NullPointerException.class, () -> ctx.reply(question, nothing())));
-                  ReplyTo<String> replyTo = ctx.deferReply(question);
-                  assertThrows(NullPointerException.class, () -> replyTo.reply(nothing()));
-                  assertThrows(NullPointerException.class, () -> replyTo.fail(nothing()));
-                  replyTo.reply("something");
-                }));
+            Cue.question((question, ctx) -> {
+              refused.complete(
+                  assertThrows(NullPointerException.class, () -> ctx.reply(question, nothing())));
+              ReplyTo<String> replyTo = ctx.deferReply(question);
+              assertThrows(NullPointerException.class, () -> replyTo.reply(nothing()));
+              assertThrows(NullPointerException.class, () -> replyTo.fail(nothing()));
+              replyTo.reply("something");
+            }));
     assertEquals("something", answer);
     assertSays(value(refused), "The reply of contract:/actor", "is null");
   }

@@ -1,6 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.Style;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import dev.talma.Overflow;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.actors.contract.Style;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.io.IOException;
@@ -52,41 +52,40 @@ class AskToAncestorTest {
 
   private Actor<Get> parent(Style style) {
     return style
-        .<Get>of(
-            (get, ctx) -> {
-              switch (get.what()) {
-                case "spawn" -> {
-                  var _ = ctx.spawn("child", child);
-                }
-                case "scope" -> {
-                  try (var scope = ctx.scope()) {
-                    var _ = scope.spawn(child);
-                  }
-                }
-                case "await" -> {
-                  ActorRef<String> awaited = ctx.spawn("child", child);
-                  awaited.stop();
-                  boolean _ = awaited.awaitTermination(Duration.ofDays(1));
-                }
-                case "await briefly" -> {
-                  ActorRef<String> awaited = ctx.spawn("child", child);
-                  awaited.stop();
-                  boolean _ = awaited.awaitTermination(Duration.ofMillis(100));
-                }
-                case "spawn and crash" -> {
-                  var _ = ctx.spawn("child", child);
-                  gate.pass();
-                  throw new IOException("crash");
-                }
-                case "crash" -> throw new IOException("crash");
-                case "stop" -> ctx.stopNow();
-                case "defer" -> deferred.complete(ctx.deferReply(get));
-                default -> {
-                  handled.add(get.what());
-                  ctx.reply(get, "parent");
-                }
+        .<Get>of((get, ctx) -> {
+          switch (get.what()) {
+            case "spawn" -> {
+              var _ = ctx.spawn("child", child);
+            }
+            case "scope" -> {
+              try (var scope = ctx.scope()) {
+                var _ = scope.spawn(child);
               }
-            })
+            }
+            case "await" -> {
+              ActorRef<String> awaited = ctx.spawn("child", child);
+              awaited.stop();
+              boolean _ = awaited.awaitTermination(Duration.ofDays(1));
+            }
+            case "await briefly" -> {
+              ActorRef<String> awaited = ctx.spawn("child", child);
+              awaited.stop();
+              boolean _ = awaited.awaitTermination(Duration.ofMillis(100));
+            }
+            case "spawn and crash" -> {
+              var _ = ctx.spawn("child", child);
+              gate.pass();
+              throw new IOException("crash");
+            }
+            case "crash" -> throw new IOException("crash");
+            case "stop" -> ctx.stopNow();
+            case "defer" -> deferred.complete(ctx.deferReply(get));
+            default -> {
+              handled.add(get.what());
+              ctx.reply(get, "parent");
+            }
+          }
+        })
         .supervised(Restart.always());
   }
 
@@ -219,19 +218,18 @@ class AskToAncestorTest {
     ActorRef<Get> parent = system.spawn(parent(style));
     var early = new AtomicInteger();
     child =
-        cleanUp(
-            () -> {
-              while (true) {
-                try {
-                  return parent.ask(new Get("late"), Duration.ofMillis(20));
-                } catch (AskTimeoutException e) {
-                  if (!e.getMessage().contains(REASON)) {
-                    return "waited";
-                  }
-                  early.incrementAndGet();
-                }
+        cleanUp(() -> {
+          while (true) {
+            try {
+              return parent.ask(new Get("late"), Duration.ofMillis(20));
+            } catch (AskTimeoutException e) {
+              if (!e.getMessage().contains(REASON)) {
+                return "waited";
               }
-            });
+              early.incrementAndGet();
+            }
+          }
+        });
     parent.send(new Get("spawn"));
     parent.send(new Get("crash"));
     assertEquals("waited", outcome.join());

@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +9,9 @@ import dev.talma.Context;
 import dev.talma.Overflow;
 import dev.talma.ReplyTo;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Await;
@@ -83,10 +83,9 @@ class ContextAskTest extends StyledContract {
     full.send(Cue.note("waits"));
     ActorRef<Cue> target = start("target");
     Cue.Question crash =
-        Cue.question(
-            (_, _) -> {
-              throw new IllegalStateException("on purpose");
-            });
+        Cue.question((_, _) -> {
+          throw new IllegalStateException("on purpose");
+        });
     tell(
         asker,
         ctx -> {
@@ -200,11 +199,10 @@ class ContextAskTest extends StyledContract {
     ActorRef<Cue> target = start("target");
     Gate gate = system.gate("asked");
     asker.send(
-        Cue.act(
-            ctx -> {
-              ask(ctx, target, Cue.echo("reply"));
-              gate.pass();
-            }));
+        Cue.act(ctx -> {
+          ask(ctx, target, Cue.echo("reply"));
+          gate.pass();
+        }));
     gate.awaitArrival();
     asker.send(Cue.note("waits"));
     settled(target);
@@ -221,11 +219,10 @@ class ContextAskTest extends StyledContract {
     Cue.Question never = Cue.question((asked, ctx) -> ctx.deferReply(asked));
     var outer =
         asker.askAsync(
-            Cue.question(
-                (asked, ctx) -> {
-                  ctx.deferReply(asked);
-                  ask(ctx, target, never);
-                }),
+            Cue.question((asked, ctx) -> {
+              ctx.deferReply(asked);
+              ask(ctx, target, never);
+            }),
             SECOND);
     settled(asker);
     system.advance(SECOND);
@@ -243,16 +240,12 @@ class ContextAskTest extends StyledContract {
     CompletableFuture<ReplyTo<String>> right = new CompletableFuture<>();
     Gate gate = system.gate("asked");
     asker.send(
-        Cue.act(
-            ctx -> {
-              ask(ctx, target, Cue.echo("waits at the crash"));
-              ask(
-                  ctx,
-                  target,
-                  Cue.question((asked, inner) -> right.complete(inner.deferReply(asked))));
-              gate.pass();
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(ctx -> {
+          ask(ctx, target, Cue.echo("waits at the crash"));
+          ask(ctx, target, Cue.question((asked, inner) -> right.complete(inner.deferReply(asked))));
+          gate.pass();
+          throw new IllegalStateException("on purpose");
+        }));
     gate.awaitArrival();
     value(right);
     gate.open();

@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.AskTimeoutException;
 import dev.talma.ReplyTo;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
@@ -41,14 +41,13 @@ class DeadlineTest extends StyledContract {
     Gate gate = system.gate("busy");
     CompletableFuture<List<Optional<Duration>>> seen = new CompletableFuture<>();
     actor.askAsync(
-        Cue.question(
-            (question, ctx) -> {
-              var atFirst = ctx.timeLeft();
-              gate.pass();
-              var thenOn = ctx.timeLeft();
-              gate.pass();
-              seen.complete(List.of(atFirst, thenOn, ctx.timeLeft()));
-            }),
+        Cue.question((question, ctx) -> {
+          var atFirst = ctx.timeLeft();
+          gate.pass();
+          var thenOn = ctx.timeLeft();
+          gate.pass();
+          seen.complete(List.of(atFirst, thenOn, ctx.timeLeft()));
+        }),
         Duration.ofSeconds(10));
     gate.awaitArrival();
     system.time().advance(Duration.ofSeconds(4));
@@ -83,19 +82,16 @@ class DeadlineTest extends StyledContract {
     Gate gate = system.gate("on the way");
     var answer =
         first.askAsync(
-            Cue.question(
-                (one, atFirst) ->
-                    atFirst.reply(
-                        one,
-                        second.ask(
-                            Cue.question(
-                                (two, atSecond) -> {
-                                  gate.pass();
-                                  atSecond.reply(
-                                      two,
-                                      third.ask(timeLeft(), atSecond.timeLeft().orElseThrow()));
-                                }),
-                            atFirst.timeLeft().orElseThrow()))),
+            Cue.question((one, atFirst) ->
+                atFirst.reply(
+                    one,
+                    second.ask(
+                        Cue.question((two, atSecond) -> {
+                          gate.pass();
+                          atSecond.reply(
+                              two, third.ask(timeLeft(), atSecond.timeLeft().orElseThrow()));
+                        }),
+                        atFirst.timeLeft().orElseThrow()))),
             Duration.ofSeconds(10));
     gate.awaitArrival();
     system.time().advance(Duration.ofSeconds(4));

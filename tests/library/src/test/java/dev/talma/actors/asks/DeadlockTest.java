@@ -1,13 +1,13 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
 import dev.talma.AskDeadlockException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,16 +73,15 @@ class DeadlockTest extends StyledContract {
       CyclicBarrier together, ActorRef<Cue> asker, ActorRef<Cue> asked) {
     CompletableFuture<Boolean> answered = new CompletableFuture<>();
     asker.send(
-        Cue.act(
-            _ -> {
-              together.await();
-              try {
-                asked.ask(Cue.echo("hello"), AGES);
-                answered.complete(true);
-              } catch (AskDeadlockException expected) {
-                answered.complete(false);
-              }
-            }));
+        Cue.act(_ -> {
+          together.await();
+          try {
+            asked.ask(Cue.echo("hello"), AGES);
+            answered.complete(true);
+          } catch (AskDeadlockException expected) {
+            answered.complete(false);
+          }
+        }));
     return answered;
   }
 
@@ -94,20 +93,17 @@ class DeadlockTest extends StyledContract {
     CompletableFuture<String> replyOfA = new CompletableFuture<>();
     CompletableFuture<String> replyOfB = new CompletableFuture<>();
     a.send(
-        Cue.act(
-            _ ->
-                replyOfB.complete(
-                    b.ask(
-                        Cue.question(
-                            (question, inB) -> {
-                              var later = inB.deferReply(question);
-                              system.spawn(
-                                  (_, _) -> {
-                                    later.reply("later");
-                                  });
-                              replyOfA.complete(a.ask(Cue.echo("hello"), AGES));
-                            }),
-                        AGES))));
+        Cue.act(_ ->
+            replyOfB.complete(
+                b.ask(
+                    Cue.question((question, inB) -> {
+                      var later = inB.deferReply(question);
+                      system.spawn((_, _) -> {
+                        later.reply("later");
+                      });
+                      replyOfA.complete(a.ask(Cue.echo("hello"), AGES));
+                    }),
+                    AGES))));
     assertEquals("later", value(replyOfB));
     assertEquals("hello", value(replyOfA));
   }

@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -17,6 +14,9 @@ import dev.talma.NotAnsweredException;
 import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
@@ -69,14 +69,13 @@ class ForwardTest extends StyledContract {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
     Cue.Question question =
-        Cue.question(
-            (same, ctx) -> {
-              if (ctx.self().equals(middle)) {
-                ctx.forward(same, receiver);
-              } else {
-                ctx.reply(same, "from " + ctx.self().name());
-              }
-            });
+        Cue.question((same, ctx) -> {
+          if (ctx.self().equals(middle)) {
+            ctx.forward(same, receiver);
+          } else {
+            ctx.reply(same, "from " + ctx.self().name());
+          }
+        });
     assertEquals("from receiver", middle.ask(question, AGES));
   }
 
@@ -99,13 +98,11 @@ class ForwardTest extends StyledContract {
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
     String answer =
         middle.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ctx.forward(Cue.echo("from the receiver"), receiver);
-                  refused.complete(
-                      assertThrows(
-                          IllegalStateException.class, () -> ctx.reply(question, "too much")));
-                }),
+            Cue.question((question, ctx) -> {
+              ctx.forward(Cue.echo("from the receiver"), receiver);
+              refused.complete(
+                  assertThrows(IllegalStateException.class, () -> ctx.reply(question, "too much")));
+            }),
             AGES);
     assertEquals("from the receiver", answer);
     assertSays(value(refused), "contract:/middle", "forwarded");
@@ -120,11 +117,10 @@ class ForwardTest extends StyledContract {
     Gate gate = hold(slow);
     String answer =
         middle.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ctx.forward(Cue.question((asked, at) -> at.reply(asked, "slow")), slow);
-                  ctx.forward(Cue.echo("quick"), quick);
-                }),
+            Cue.question((question, ctx) -> {
+              ctx.forward(Cue.question((asked, at) -> at.reply(asked, "slow")), slow);
+              ctx.forward(Cue.echo("quick"), quick);
+            }),
             AGES);
     assertEquals("quick", answer);
     gate.open();
@@ -144,17 +140,15 @@ class ForwardTest extends StyledContract {
     var crashed = crashes.onExit(); // completes after the actor has released its asks
     var answer =
         middle.askAsync(
-            Cue.question(
-                (question, ctx) -> {
-                  ctx.forward(
-                      Cue.question(
-                          (asked, at) -> {
-                            throw new IllegalStateException("on purpose");
-                          }),
-                      crashes);
-                  ctx.forward(IGNORED, forgets);
-                  ctx.forward(IGNORED, stops);
-                }),
+            Cue.question((question, ctx) -> {
+              ctx.forward(
+                  Cue.question((asked, at) -> {
+                    throw new IllegalStateException("on purpose");
+                  }),
+                  crashes);
+              ctx.forward(IGNORED, forgets);
+              ctx.forward(IGNORED, stops);
+            }),
             AGES);
     settled(middle); // first: only now has each receiver got its request
     settled(forgets);
@@ -190,11 +184,10 @@ class ForwardTest extends StyledContract {
     full.send(Cue.note("fills it"));
     String answer =
         middle.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  assertThrows(MailboxFullException.class, () -> ctx.forward(IGNORED, full));
-                  ctx.reply(question, "instead");
-                }),
+            Cue.question((question, ctx) -> {
+              assertThrows(MailboxFullException.class, () -> ctx.forward(IGNORED, full));
+              ctx.reply(question, "instead");
+            }),
             AGES);
     assertEquals("instead", answer);
   }
@@ -241,20 +234,19 @@ class ForwardTest extends StyledContract {
     CompletableFuture<IllegalArgumentException> noRequest = new CompletableFuture<>();
     ActorRef<Shop> middle =
         system.spawn(
-            style.of(
-                (message, ctx) -> {
-                  if (message instanceof Shop.Price price) {
-                    otherType.complete(
-                        assertThrows(
-                            IllegalArgumentException.class,
-                            () -> ctx.forward(new Shop.Name(), receiver)));
-                    noRequest.complete(
-                        assertThrows(
-                            IllegalArgumentException.class,
-                            () -> ctx.forward(new Shop.Open(), receiver)));
-                    ctx.reply(price, 5);
-                  }
-                }));
+            style.of((message, ctx) -> {
+              if (message instanceof Shop.Price price) {
+                otherType.complete(
+                    assertThrows(
+                        IllegalArgumentException.class,
+                        () -> ctx.forward(new Shop.Name(), receiver)));
+                noRequest.complete(
+                    assertThrows(
+                        IllegalArgumentException.class,
+                        () -> ctx.forward(new Shop.Open(), receiver)));
+                ctx.reply(price, 5);
+              }
+            }));
     assertEquals(5, middle.ask(new Shop.Price(), AGES));
     assertSays(value(otherType), "Shop$Price", "Shop$Name", "same type of reply");
     assertSays(value(noRequest), "Shop$Price", "Shop$Open", "ctx.deferReply(request)");

@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -10,6 +7,9 @@ import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Context;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -61,11 +61,10 @@ class OwnAskTimeoutsTest extends StyledContract {
     var reply =
         start("teller")
             .askAsync(
-                Cue.question(
-                    (_, ctx) -> {
-                      gate.pass();
-                      askInAllWays(account, timeout.apply(ctx), ctx);
-                    }));
+                Cue.question((_, ctx) -> {
+                  gate.pass();
+                  askInAllWays(account, timeout.apply(ctx), ctx);
+                }));
     gate.awaitArrival();
     reply.cancel(true);
     gate.open();

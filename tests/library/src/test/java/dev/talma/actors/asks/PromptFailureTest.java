@@ -1,8 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +7,9 @@ import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Gate;

@@ -1,9 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +10,10 @@ import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.ReplyTo;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;

@@ -1,9 +1,5 @@
 package dev.talma.actors.asks;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Journal;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -15,6 +11,10 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.AskTimeoutException;
 import dev.talma.SystemSettings;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Journal;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
@@ -37,11 +37,10 @@ class SettingsTest extends StyledContract {
             s ->
                 s.withVirtualTime()
                     .withPatience(PATIENCE)
-                    .withSystem(
-                        settings ->
-                            settings
-                                .withAskTimeout(Duration.ofSeconds(1))
-                                .withStopTimeout(Duration.ofSeconds(2))));
+                    .withSystem(settings ->
+                        settings
+                            .withAskTimeout(Duration.ofSeconds(1))
+                            .withStopTimeout(Duration.ofSeconds(2))));
   }
 
   @Test

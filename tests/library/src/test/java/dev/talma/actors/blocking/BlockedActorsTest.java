@@ -84,14 +84,13 @@ class BlockedActorsTest {
     Actor<Message> actor(Blocking blocking) {
       return switch (this) {
         case HANDLER ->
-            Actor.handler(
-                () ->
-                    (message, ctx) -> {
-                      switch (message) {
-                        case Message.Block block -> blocking.accept(block);
-                        case Message.Ping ping -> ctx.reply(ping, ping.number());
-                      }
-                    });
+            Actor.handler(() ->
+                (message, ctx) -> {
+                  switch (message) {
+                    case Message.Block block -> blocking.accept(block);
+                    case Message.Ping ping -> ctx.reply(ping, ping.number());
+                  }
+                });
         case LOOP ->
             (mailbox, ctx) -> {
               for (Message message : mailbox) {

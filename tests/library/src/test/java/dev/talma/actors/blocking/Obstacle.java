@@ -157,17 +157,16 @@ abstract class Obstacle implements AutoCloseable {
     Monitor() throws InterruptedException {
       CountDownLatch held = new CountDownLatch(1);
       Thread.ofPlatform()
-          .start(
-              () -> {
-                synchronized (monitor) {
-                  held.countDown();
-                  try {
-                    end.await();
-                  } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                  }
-                }
-              });
+          .start(() -> {
+            synchronized (monitor) {
+              held.countDown();
+              try {
+                end.await();
+              } catch (InterruptedException e) {
+                throw new AssertionError(e);
+              }
+            }
+          });
       held.await();
     }
 

@@ -92,14 +92,13 @@ public abstract class Contract {
   public static <T> T in(ActorRef<Cue> ref, Function<? super Context<Cue>, ? extends T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     ref.send(
-        Cue.act(
-            ctx -> {
-              try {
-                result.complete(work.apply(ctx));
-              } catch (RuntimeException e) {
-                result.completeExceptionally(e);
-              }
-            }));
+        Cue.act(ctx -> {
+          try {
+            result.complete(work.apply(ctx));
+          } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+          }
+        }));
     return value(result);
   }
 
@@ -148,10 +147,9 @@ public abstract class Contract {
         value(
             actor
                 .askAsync(
-                    Cue.question(
-                        (_, _) -> {
-                          throw new IllegalStateException("on purpose");
-                        }),
+                    Cue.question((_, _) -> {
+                      throw new IllegalStateException("on purpose");
+                    }),
                     AGES)
                 .handle((_, _) -> system.spawn(actor.name(), puppet("next")))));
   }

@@ -35,21 +35,19 @@ public abstract class MailboxContract extends StyledContract {
     public Other(Runnable work) {
       thread =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      work.run();
-                      interrupted.complete(Thread.currentThread().isInterrupted());
-                    } catch (RuntimeException e) {
-                      assertEquals(
-                          e instanceof SendInterruptedException
-                              || e instanceof AskInterruptedException,
-                          Thread.currentThread().isInterrupted());
-                      interrupted.completeExceptionally(e);
-                    } catch (Throwable t) {
-                      interrupted.completeExceptionally(t);
-                    }
-                  });
+              .start(() -> {
+                try {
+                  work.run();
+                  interrupted.complete(Thread.currentThread().isInterrupted());
+                } catch (RuntimeException e) {
+                  assertEquals(
+                      e instanceof SendInterruptedException || e instanceof AskInterruptedException,
+                      Thread.currentThread().isInterrupted());
+                  interrupted.completeExceptionally(e);
+                } catch (Throwable t) {
+                  interrupted.completeExceptionally(t);
+                }
+              });
     }
 
     public Other waits() {

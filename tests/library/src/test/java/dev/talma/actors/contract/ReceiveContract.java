@@ -69,11 +69,10 @@ public abstract class ReceiveContract extends Contract {
     ActorRef<Line> reader = system.spawn("reader", actor);
     Gate gate = system.gate("the lines wait");
     reader.send(
-        new Line.Turn(
-            (mailbox, ctx) -> {
-              gate.pass();
-              deed.in(mailbox, ctx);
-            }));
+        new Line.Turn((mailbox, ctx) -> {
+          gate.pass();
+          deed.in(mailbox, ctx);
+        }));
     gate.awaitArrival();
     for (String line : waiting) {
       reader.send(text(line));

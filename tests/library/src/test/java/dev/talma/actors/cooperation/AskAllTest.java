@@ -132,14 +132,13 @@ class AskAllTest {
       Function<String, ActorRef<Read>> target,
       Duration timeout) {
     Probe<Object> seen =
-        run(
-            ctx -> {
-              try {
-                ctx.askAll(keys, target, new Read(), timeout, all -> all);
-              } catch (RuntimeException rejected) {
-                ctx.self().send(rejected);
-              }
-            });
+        run(ctx -> {
+          try {
+            ctx.askAll(keys, target, new Read(), timeout, all -> all);
+          } catch (RuntimeException rejected) {
+            ctx.self().send(rejected);
+          }
+        });
     assertInstanceOf(expected, seen.receive());
     system.advance(ofSeconds(2));
     seen.expectNothing();

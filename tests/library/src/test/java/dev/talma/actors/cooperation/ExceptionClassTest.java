@@ -323,13 +323,12 @@ class ExceptionClassTest {
             _ -> {
               throw new AssertionError("planned");
             })
-        .forEach(
-            function -> {
-              Converters.registerException(PortUnreachableException.class, function);
-              Throwable cause = sent("function");
-              assertEquals(PortUnreachableException.class, cause.getClass());
-              assertEquals("7", cause.getMessage());
-            });
+        .forEach(function -> {
+          Converters.registerException(PortUnreachableException.class, function);
+          Throwable cause = sent("function");
+          assertEquals(PortUnreachableException.class, cause.getClass());
+          assertEquals("7", cause.getMessage());
+        });
   }
 
   @Test

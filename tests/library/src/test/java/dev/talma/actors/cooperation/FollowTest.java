@@ -150,11 +150,10 @@ class FollowTest {
   @Tag("ST-20")
   void actorThatStopsAllItsChildrenIsToldThatTheStreamHasEnded() {
     ActorRef<Reader> reader =
-        spawn(
-            ctx -> {
-              stream.subscribe(ctx, Seen::new, Ended::new);
-              ctx.children().forEach(ActorRef::kill);
-            });
+        spawn(ctx -> {
+          stream.subscribe(ctx, Seen::new, Ended::new);
+          ctx.children().forEach(ActorRef::kill);
+        });
     // If the kill meets the child while it subscribes, the cause is an ActorStoppingException.
     List<Object> seen = feeds.seenBy(reader);
     Await.until(
@@ -242,14 +241,13 @@ class FollowTest {
   @Tag("ST-22")
   void functionForTheEndThatThrowsCrashesTheActor() {
     var _ =
-        spawn(
-            ctx ->
-                stream.subscribe(
-                    ctx,
-                    Seen::new,
-                    _ -> {
-                      throw new IllegalStateException("planned");
-                    }));
+        spawn(ctx ->
+            stream.subscribe(
+                ctx,
+                Seen::new,
+                _ -> {
+                  throw new IllegalStateException("planned");
+                }));
     source.send(Do.COMPLETE);
     ends.settle();
     assertEquals(1, system.counters().restarts());
@@ -259,23 +257,21 @@ class FollowTest {
   @Tag("ST-20")
   void selectiveReceiveAndStashKeepTheEvents() {
     ActorRef<Reader> reader =
-        system.spawn(
-            (mailbox, ctx) -> {
-              stream.subscribe(ctx, Seen::new, Ended::new);
-              Reader two = new Seen(2);
-              feeds.read(
-                  mailbox.receive(it -> it.equals(two) ? Selection.take(it) : Selection.skip()),
-                  ctx);
-              var stash = Stash.of(ctx, 9);
-              while (!(mailbox.take() instanceof Ended)) {
-                stash.stash();
-              }
-              stash.stash();
-              stash.unstashAll();
-              for (Reader message : mailbox) {
-                feeds.read(message, ctx);
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          stream.subscribe(ctx, Seen::new, Ended::new);
+          Reader two = new Seen(2);
+          feeds.read(
+              mailbox.receive(it -> it.equals(two) ? Selection.take(it) : Selection.skip()), ctx);
+          var stash = Stash.of(ctx, 9);
+          while (!(mailbox.take() instanceof Ended)) {
+            stash.stash();
+          }
+          stash.stash();
+          stash.unstashAll();
+          for (Reader message : mailbox) {
+            feeds.read(message, ctx);
+          }
+        });
     ends.settle();
     emit(1, 3);
     source.send(Do.COMPLETE);

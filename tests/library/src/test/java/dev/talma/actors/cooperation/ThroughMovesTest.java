@@ -269,11 +269,10 @@ class ThroughMovesTest {
   @Test
   @Tag("ST-20")
   void actorFollowsThroughACrashOfEitherNode() {
-    assertFollows(
-        () -> {
-          cluster.crash(other);
-          cluster.awaitMembers();
-        });
+    assertFollows(() -> {
+      cluster.crash(other);
+      cluster.awaitMembers();
+    });
   }
 
   private record Pair(ActorRef<Source> source, ActorRef<Reader> reader) {}

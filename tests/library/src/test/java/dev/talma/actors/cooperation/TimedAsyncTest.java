@@ -93,11 +93,10 @@ class TimedAsyncTest {
   /// {@return the worker of work that no interrupt ends}
   private ActorRef<?> beginStubbornWork() {
     var hasBegun = new CompletableFuture<Boolean>();
-    begin(
-        () -> {
-          hasBegun.complete(true);
-          return stubborn.join();
-        });
+    begin(() -> {
+      hasBegun.complete(true);
+      return stubborn.join();
+    });
     hasBegun.join();
     return worker.join();
   }
@@ -124,15 +123,14 @@ class TimedAsyncTest {
   @Test
   void timeoutInterruptsTheWorkAndIsItsOnlyResult() {
     var wasInterrupted = new AtomicBoolean();
-    begin(
-        () -> {
-          try {
-            return waitAtGate();
-          } catch (InterruptedException _) {
-            wasInterrupted.set(true);
-            return "fallback";
-          }
-        });
+    begin(() -> {
+      try {
+        return waitAtGate();
+      } catch (InterruptedException _) {
+        wasInterrupted.set(true);
+        return "fallback";
+      }
+    });
     gate.awaitArrival();
     system.advance(ofSeconds(5));
     system.awaitStopped(worker.join());
@@ -153,10 +151,9 @@ class TimedAsyncTest {
   @Test
   void failureOfTheWorkIsItsResult() {
     var planned = new IOException("planned");
-    begin(
-        () -> {
-          throw planned;
-        });
+    begin(() -> {
+      throw planned;
+    });
     assertSame(planned, causeOf(onlyResult()));
   }
 

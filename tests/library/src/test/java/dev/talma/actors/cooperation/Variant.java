@@ -31,19 +31,18 @@ enum Variant {
           }
         };
     Actor<M> handler =
-        Actor.handler(
-            () ->
-                new Handler<M>() {
-                  @Override
-                  public void init(Context<M> ctx) {
-                    start.accept(ctx);
-                  }
+        Actor.handler(() ->
+            new Handler<M>() {
+              @Override
+              public void init(Context<M> ctx) {
+                start.accept(ctx);
+              }
 
-                  @Override
-                  public void handle(M message, Context<M> ctx) throws Exception {
-                    code.handle(message, ctx);
-                  }
-                });
+              @Override
+              public void handle(M message, Context<M> ctx) throws Exception {
+                code.handle(message, ctx);
+              }
+            });
     return (this == LOOP || this == DURABLE_LOOP ? loop : handler).supervised(Restart.always());
   }
 

@@ -1,9 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -11,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.ReplyTo;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.ActorInspection;
 import dev.talma.plumbing.ActorInspection.Ask;
 import dev.talma.plumbing.ActorInspection.Handled;

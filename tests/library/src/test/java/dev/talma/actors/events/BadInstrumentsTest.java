@@ -1,7 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +7,8 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Style;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
 import dev.talma.testkit.Await;

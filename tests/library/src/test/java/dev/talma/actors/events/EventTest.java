@@ -1,8 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +11,9 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.observation.SystemEvent.DeadLettered;
@@ -254,14 +254,13 @@ class EventTest extends StyledContract {
     ActorRef<SystemEvent> subscriber =
         system.spawn(
             "waits-a-moment",
-            style.of(
-                (event, ctx) -> {
-                  if (event.equals(tick)) {
-                    ended.send(Cue.note("lost"));
-                  } else {
-                    ctx.schedule(tick, Duration.ofMillis(1));
-                  }
-                }));
+            style.of((event, ctx) -> {
+              if (event.equals(tick)) {
+                ended.send(Cue.note("lost"));
+              } else {
+                ctx.schedule(tick, Duration.ofMillis(1));
+              }
+            }));
     system.subscribe(DeadLettered.class, subscriber);
     ended.send(Cue.note("the first one"));
     for (int i = 0; i < 20; i++) {
@@ -279,25 +278,22 @@ class EventTest extends StyledContract {
     ActorRef<Cue> first = start("first");
     Cue pass = Cue.act(_ -> ended.send(Cue.note("lost")));
     Cue.Question ask =
-        Cue.question(
-            (question, ctx) -> {
-              ended.send(Cue.note("lost"));
-              ctx.reply(question, "sent");
-            });
+        Cue.question((question, ctx) -> {
+          ended.send(Cue.note("lost"));
+          ctx.reply(question, "sent");
+        });
     system.onEvent(
         DeadLettered.class,
         _ -> {
           first.send(Cue.act(ctx -> ctx.forward(pass, last)));
           first.send(Cue.act(_ -> last.ask(ask)));
           first.send(
-              Cue.act(
-                  ctx ->
-                      ctx.spawn(
-                          style.actor(
-                              () -> {
-                                ended.send(Cue.note("lost"));
-                                return (_, _) -> {};
-                              }))));
+              Cue.act(ctx ->
+                  ctx.spawn(
+                      style.actor(() -> {
+                        ended.send(Cue.note("lost"));
+                        return (_, _) -> {};
+                      }))));
         });
     assertDeadLetters(4, ended);
   }

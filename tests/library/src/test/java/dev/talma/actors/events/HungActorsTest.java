@@ -130,17 +130,16 @@ class HungActorsTest {
   @Tag("V-23")
   void actorThatHangsInItsInitializationCodeIsHung(boolean isLoop) {
     Actor<Poll> handler =
-        Actor.handler(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void init(Context<Poll> ctx) throws InterruptedException {
-                    gate.pass();
-                  }
+        Actor.handler(() ->
+            new Handler<>() {
+              @Override
+              public void init(Context<Poll> ctx) throws InterruptedException {
+                gate.pass();
+              }
 
-                  @Override
-                  public void handle(Poll poll, Context<Poll> ctx) {}
-                });
+              @Override
+              public void handle(Poll poll, Context<Poll> ctx) {}
+            });
     Actor<Poll> loop = (mailbox, ctx) -> handler.run(mailbox, ctx);
     system
         .actor(ActorType.of("rates", Poll.class, () -> isLoop ? loop : handler), "eur")

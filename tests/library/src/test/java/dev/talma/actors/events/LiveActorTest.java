@@ -68,16 +68,15 @@ class LiveActorTest {
         IntStream.range(0, 1_000).mapToObj(i -> system.spawn("a" + i, IDLE)).toList();
     List<String> visited = new ArrayList<>();
     find("/")
-        .walk(
-            actor -> {
-              if (visited.isEmpty()) { // the whole next chunk and the last actors end
-                all.subList(200, 600).forEach(ActorRef::kill);
-                all.subList(990, 1_000).forEach(ActorRef::kill);
-                system.settle();
-              }
-              system.spawn(IDLE);
-              return visited.add(actor.path());
-            });
+        .walk(actor -> {
+          if (visited.isEmpty()) { // the whole next chunk and the last actors end
+            all.subList(200, 600).forEach(ActorRef::kill);
+            all.subList(990, 1_000).forEach(ActorRef::kill);
+            system.settle();
+          }
+          system.spawn(IDLE);
+          return visited.add(actor.path());
+        });
 
     visited.removeIf(path -> LiveActor.find(system, path).isEmpty());
     assertEquals(all.stream().filter(ActorRef::isAlive).map(ActorRef::path).toList(), visited);
@@ -85,12 +84,11 @@ class LiveActorTest {
   }
 
   private static Actor<Void> chain(int depth) {
-    return Actor.parent(
-        ctx -> {
-          if (depth > 1) {
-            ctx.spawn(chain(depth - 1));
-          }
-        });
+    return Actor.parent(ctx -> {
+      if (depth > 1) {
+        ctx.spawn(chain(depth - 1));
+      }
+    });
   }
 
   @Test

@@ -1,8 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +11,9 @@ import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.NeedsBareSystem;
@@ -40,10 +40,9 @@ class LogTest extends StyledContract {
     IllegalStateException cause = new IllegalStateException("on purpose");
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
-          Cue.act(
-              ctx -> {
-                throw cause;
-              }));
+          Cue.act(ctx -> {
+            throw cause;
+          }));
       awaitEnd(actor);
       awaitEnd(linked);
       List<ILoggingEvent> errors =
@@ -71,10 +70,9 @@ class LogTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
-          Cue.act(
-              _ -> {
-                throw new IllegalStateException("on purpose", last);
-              }));
+          Cue.act(_ -> {
+            throw new IllegalStateException("on purpose", last);
+          }));
       awaitEnd(actor);
       log.awaitLine("ERROR contract:/actor crashed while it handled");
       ILoggingEvent error =
@@ -110,10 +108,9 @@ class LogTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
-          Cue.act(
-              ctx -> {
-                throw new UnreadableStateException("the field x is gone");
-              }));
+          Cue.act(ctx -> {
+            throw new UnreadableStateException("the field x is gone");
+          }));
       awaitEnd(actor);
       log.awaitLine("ERROR contract:/actor crashed: the field x is gone");
       assertTrue(log.events().stream().allMatch(event -> event.getThrowableProxy() == null));
@@ -201,11 +198,10 @@ class LogTest extends StyledContract {
         CompletableFuture<String> mark = new CompletableFuture<>();
         Gate gate = system.gate("in the middle");
         each.send(
-            Cue.act(
-                _ -> {
-                  gate.pass();
-                  mark.complete(MDC.get("actor"));
-                }));
+            Cue.act(_ -> {
+              gate.pass();
+              mark.complete(MDC.get("actor"));
+            }));
         gate.awaitArrival();
         settled(each.equals(actor) ? child : actor); // makes other actors run in between
         gate.open();

@@ -1,7 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -15,6 +13,8 @@ import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.Counters;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;

@@ -1,7 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -11,6 +9,8 @@ import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.Selection;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Style;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
 import dev.talma.support.LoggedErrors;
@@ -183,11 +183,10 @@ class TracingTest {
     ActorRef<Step> b = start("b");
     sendTraced(
         a,
-        new Step.Then(
-            _ -> {
-              said.add(b.ask(new Step.Question()));
-              say();
-            }));
+        new Step.Then(_ -> {
+          said.add(b.ask(new Step.Question()));
+          say();
+        }));
     assertSaid("web a ask b");
     assertSaid("web a");
   }
@@ -199,10 +198,8 @@ class TracingTest {
     ActorRef<Step> b = start("b");
     sendTraced(
         a,
-        new Step.Then(
-            ctx ->
-                ctx.ask(
-                    b, new Step.Question(), PATIENCE, _ -> new Step.Say(), _ -> new Step.Say())));
+        new Step.Then(ctx ->
+            ctx.ask(b, new Step.Question(), PATIENCE, _ -> new Step.Say(), _ -> new Step.Say())));
     assertSaid("web a a");
   }
 
@@ -231,14 +228,13 @@ class TracingTest {
     ActorRef<Step> a = start("a");
     sendTraced(
         a,
-        new Step.Then(
-            ctx ->
-                ctx.async(
-                    () -> {
-                      say();
-                      return "done";
-                    },
-                    _ -> new Step.Say())));
+        new Step.Then(ctx ->
+            ctx.async(
+                () -> {
+                  say();
+                  return "done";
+                },
+                _ -> new Step.Say())));
     assertSaid("web a");
     assertSaid("web a a");
   }
@@ -249,10 +245,9 @@ class TracingTest {
     ActorRef<Step> a = start("a");
     sendTraced(
         a,
-        new Step.Then(
-            _ -> {
-              throw new IllegalStateException("on purpose");
-            }));
+        new Step.Then(_ -> {
+          throw new IllegalStateException("on purpose");
+        }));
     assertEnded("web a failed: on purpose");
   }
 
@@ -262,10 +257,9 @@ class TracingTest {
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       sendTraced(
           start("a"),
-          new Step.Then(
-              _ -> {
-                throw new IllegalStateException("on purpose");
-              }));
+          new Step.Then(_ -> {
+            throw new IllegalStateException("on purpose");
+          }));
       log.awaitLine("ERROR shop:/a crashed");
       assertEquals(
           List.of("web"),

@@ -1,8 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +11,9 @@ import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.testkit.Await;
@@ -132,20 +132,19 @@ class TreeSnapshotTest extends StyledContract {
   /// An actor that has one child, which has one child, and so on, down to the given number of
   /// levels.
   private Actor<Cue> tower(int levels, CountDownLatch built) {
-    return style.actor(
-        () ->
-            new Handler<>() {
-              @Override
-              public void init(Context<Cue> ctx) {
-                if (levels > 0) {
-                  ctx.spawn("level", tower(levels - 1, built));
-                }
-                built.countDown();
-              }
+    return style.actor(() ->
+        new Handler<>() {
+          @Override
+          public void init(Context<Cue> ctx) {
+            if (levels > 0) {
+              ctx.spawn("level", tower(levels - 1, built));
+            }
+            built.countDown();
+          }
 
-              @Override
-              public void handle(Cue cue, Context<Cue> ctx) {}
-            });
+          @Override
+          public void handle(Cue cue, Context<Cue> ctx) {}
+        });
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.talma.actors.events;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +9,8 @@ import dev.talma.AskTimeoutException;
 import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Style;
 import dev.talma.spi.Metrics;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
@@ -55,24 +55,21 @@ class WatchedSystemTest {
     ActorRef<Next> parent =
         system.spawn(
             style
-                .<Next>of(
-                    (next, ctx) -> {
-                      if (next.crashes()) {
-                        ActorRef<Next> self = ctx.self();
-                        self.send(new Next(false)); // fills the mailbox
-                        var _ =
-                            ctx.<Void>spawn(
-                                (_, _) -> {
-                                  childThread.complete(Thread.currentThread());
-                                  timeout.complete(
-                                      assertThrows(
-                                          AskTimeoutException.class,
-                                          () -> self.ask(new Next(false))));
-                                });
-                        crash.pass();
-                        throw new IOException("on purpose");
-                      }
-                    })
+                .<Next>of((next, ctx) -> {
+                  if (next.crashes()) {
+                    ActorRef<Next> self = ctx.self();
+                    self.send(new Next(false)); // fills the mailbox
+                    var _ =
+                        ctx.<Void>spawn((_, _) -> {
+                          childThread.complete(Thread.currentThread());
+                          timeout.complete(
+                              assertThrows(
+                                  AskTimeoutException.class, () -> self.ask(new Next(false))));
+                        });
+                    crash.pass();
+                    throw new IOException("on purpose");
+                  }
+                })
                 .bounded(1, Overflow.BLOCK)
                 .supervised(Restart.always()));
     parent.send(new Next(true));

@@ -1,13 +1,13 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +30,10 @@ class BlockingTest extends StyledContract {
     for (int i = 0; i < MANY; i++) {
       ActorRef<Cue> actor = system.spawn(puppet("blocked"));
       actor.send(
-          Cue.act(
-              _ -> {
-                waiting.incrementAndGet();
-                latch.await();
-              }));
+          Cue.act(_ -> {
+            waiting.incrementAndGet();
+            latch.await();
+          }));
       blocked.add(actor);
     }
     settled(system.spawn(puppet("behind them")));
@@ -53,29 +52,27 @@ class BlockingTest extends StyledContract {
     CountDownLatch release = new CountDownLatch(1);
     Thread owner =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  synchronized (monitor) {
-                    held.countDown();
-                    try {
-                      release.await();
-                    } catch (InterruptedException e) {
-                      Thread.currentThread().interrupt();
-                    }
-                  }
-                });
+            .start(() -> {
+              synchronized (monitor) {
+                held.countDown();
+                try {
+                  release.await();
+                } catch (InterruptedException e) {
+                  Thread.currentThread().interrupt();
+                }
+              }
+            });
     held.await();
     List<ActorRef<Cue>> blocked = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       ActorRef<Cue> actor = system.spawn(puppet("blocked"));
       actor.send(
-          Cue.act(
-              _ -> {
-                waiting.incrementAndGet();
-                synchronized (monitor) {
-                  waiting.decrementAndGet();
-                }
-              }));
+          Cue.act(_ -> {
+            waiting.incrementAndGet();
+            synchronized (monitor) {
+              waiting.decrementAndGet();
+            }
+          }));
       blocked.add(actor);
     }
     Await.until("all actors block at the same time", PATIENCE, () -> waiting.get() == 200);

@@ -1,8 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -10,6 +7,9 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -43,10 +43,9 @@ class FatalErrorTest extends StyledContract {
     OutOfMemoryError error = new OutOfMemoryError("on purpose");
     var answer =
         actor.askAsync(
-            Cue.question(
-                (question, ctx) -> {
-                  throw error;
-                }),
+            Cue.question((question, ctx) -> {
+              throw error;
+            }),
             AGES);
     assertSame(error, value(uncaught));
     assertSame(error, failure(TargetStoppedException.class, answer).getCause());

@@ -1,9 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +14,10 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.SystemEvent;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
@@ -75,10 +75,9 @@ class HandlerTest extends Contract {
     ActorRef<Cue> crashed = frank();
     IllegalStateException cause = new IllegalStateException("on purpose");
     crashed.send(
-        Cue.act(
-            ctx -> {
-              throw cause;
-            }));
+        Cue.act(ctx -> {
+          throw cause;
+        }));
     awaitEnd(crashed);
     journal.expect(
         "init",
@@ -103,22 +102,21 @@ class HandlerTest extends Contract {
   void failedStartRunsNoCleanUp() {
     ActorRef<Cue> actor =
         system.spawn(
-            Actor.handler(
-                () ->
-                    new Handler<>() {
-                      @Override
-                      public void init(Context<Cue> ctx) {
-                        throw new IllegalStateException("at the start");
-                      }
+            Actor.handler(() ->
+                new Handler<>() {
+                  @Override
+                  public void init(Context<Cue> ctx) {
+                    throw new IllegalStateException("at the start");
+                  }
 
-                      @Override
-                      public void handle(Cue cue, Context<Cue> ctx) {}
+                  @Override
+                  public void handle(Cue cue, Context<Cue> ctx) {}
 
-                      @Override
-                      public void terminate(ExitReason reason, Context<Cue> ctx) {
-                        journal.add("terminate");
-                      }
-                    }));
+                  @Override
+                  public void terminate(ExitReason reason, Context<Cue> ctx) {
+                    journal.add("terminate");
+                  }
+                }));
     awaitEnd(actor);
     journal.expect();
   }
@@ -139,10 +137,9 @@ class HandlerTest extends Contract {
                 .supervised(Restart.always()));
     IllegalStateException cause = new IllegalStateException("on purpose");
     actor.send(
-        Cue.act(
-            ctx -> {
-              throw cause;
-            }));
+        Cue.act(ctx -> {
+          throw cause;
+        }));
     settled(actor);
     journal.expect("init", "terminate " + ExitReason.crashed(cause), "init");
     assertEquals(2, made.size());
@@ -153,10 +150,9 @@ class HandlerTest extends Contract {
   void exceptionInCleanUpIsLoggedAndKeepsExitReason() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor =
-        cleaningUp(
-            _ -> {
-              throw new IllegalStateException("in the clean-up");
-            });
+        cleaningUp(_ -> {
+          throw new IllegalStateException("in the clean-up");
+        });
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.stop();
       assertEquals(
@@ -170,19 +166,18 @@ class HandlerTest extends Contract {
   private ActorRef<Cue> cleaningUp(Cue.Deed cleanUp) {
     return start(
         "actor",
-        Actor.handler(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                    new Puppet("actor", journal).handle(cue, ctx);
-                  }
+        Actor.handler(() ->
+            new Handler<>() {
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                new Puppet("actor", journal).handle(cue, ctx);
+              }
 
-                  @Override
-                  public void terminate(ExitReason reason, Context<Cue> ctx) throws Exception {
-                    cleanUp.in(ctx);
-                  }
-                }));
+              @Override
+              public void terminate(ExitReason reason, Context<Cue> ctx) throws Exception {
+                cleanUp.in(ctx);
+              }
+            }));
   }
 
   @Test
@@ -193,10 +188,9 @@ class HandlerTest extends Contract {
     Throwable cause = new IllegalStateException("on purpose");
     var asked =
         actor.askAsync(
-            Cue.question(
-                (_, _) -> {
-                  throw new IllegalStateException("on purpose");
-                }),
+            Cue.question((_, _) -> {
+              throw new IllegalStateException("on purpose");
+            }),
             AGES);
     gate.awaitArrival();
     assertEquals(
@@ -221,22 +215,20 @@ class HandlerTest extends Contract {
     ActorRef<Cue> other = start("other");
     CompletableFuture<String> answer = new CompletableFuture<>();
     ActorRef<Cue> actor =
-        cleaningUp(
-            _ -> {
-              try {
-                answer.complete(other.ask(Cue.echo("saved"), AGES));
-              } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        cleaningUp(_ -> {
+          try {
+            answer.complete(other.ask(Cue.echo("saved"), AGES));
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
     Duration timeout = Duration.ofSeconds(1);
     var asked =
         actor.askAsync(
-            Cue.question(
-                (_, ctx) -> {
-                  system.advance(timeout.multipliedBy(2), ctx.self());
-                  throw new IllegalStateException("too late");
-                }),
+            Cue.question((_, ctx) -> {
+              system.advance(timeout.multipliedBy(2), ctx.self());
+              throw new IllegalStateException("too late");
+            }),
             timeout);
     assertEquals("saved", value(answer));
     AskTimeoutException _ = failure(AskTimeoutException.class, asked);
@@ -366,16 +358,15 @@ class HandlerTest extends Contract {
     Gate gate = system.gate("inside");
     ActorRef<Integer> actor =
         system.spawn(
-            Actor.handler(
-                () ->
-                    (number, ctx) -> {
-                      most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                      if (number % 100 == 0) {
-                        gate.pass(); // blocks, so that another worker takes over
-                      }
-                      inside.decrementAndGet();
-                      journal.add("" + number);
-                    }));
+            Actor.handler(() ->
+                (number, ctx) -> {
+                  most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                  if (number % 100 == 0) {
+                    gate.pass(); // blocks, so that another worker takes over
+                  }
+                  inside.decrementAndGet();
+                  journal.add("" + number);
+                }));
     gate.open();
     for (int i = 1; i <= 1_000; i++) {
       actor.send(i);

@@ -1,8 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +8,9 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.Held;
 import dev.talma.testkit.Await;
@@ -67,12 +67,11 @@ class KeyedTimerTest extends StyledContract {
         });
     Gate gate = hold(actor);
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.timers().start("key", Cue.note("second"), SECOND);
-              ctx.timers().start("rate", Cue.note("once"), SECOND);
-              ctx.timers().cancel("delay");
-            }));
+        Cue.act(ctx -> {
+          ctx.timers().start("key", Cue.note("second"), SECOND);
+          ctx.timers().start("rate", Cue.note("once"), SECOND);
+          ctx.timers().cancel("delay");
+        }));
     system.advance(SECOND);
     assertEquals(4, actor.waiting());
     gate.open();
@@ -128,12 +127,11 @@ class KeyedTimerTest extends StyledContract {
     Gate gate = system.gate("a slow tick");
     AtomicInteger ticks = new AtomicInteger();
     Cue slow =
-        Cue.act(
-            _ -> {
-              if (ticks.incrementAndGet() == 1) {
-                gate.pass();
-              }
-            });
+        Cue.act(_ -> {
+          if (ticks.incrementAndGet() == 1) {
+            gate.pass();
+          }
+        });
     tell(actor, ctx -> ctx.timers().startWithFixedDelay("key", slow, SECOND));
     system.advance(SECOND, actor);
     gate.awaitArrival();
@@ -180,11 +178,10 @@ class KeyedTimerTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     Cue[] again = new Cue[1];
     again[0] =
-        Cue.act(
-            ctx -> {
-              journal.add("actor: again");
-              ctx.timers().start("key", again[0], SECOND);
-            });
+        Cue.act(ctx -> {
+          journal.add("actor: again");
+          ctx.timers().start("key", again[0], SECOND);
+        });
     tell(actor, ctx -> ctx.timers().start("key", again[0], SECOND));
     system.advance(Duration.ofSeconds(3));
     assertEquals(3, notes().size());
@@ -201,14 +198,13 @@ class KeyedTimerTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     List<Held<Cue>> shelf = new ArrayList<>();
     Cue held =
-        Cue.act(
-            ctx -> {
-              if (shelf.isEmpty()) {
-                shelf.add(BehaviourContext.of(ctx).hold());
-              } else {
-                journal.add("actor: redelivered");
-              }
-            });
+        Cue.act(ctx -> {
+          if (shelf.isEmpty()) {
+            shelf.add(BehaviourContext.of(ctx).hold());
+          } else {
+            journal.add("actor: redelivered");
+          }
+        });
     tell(actor, ctx -> ctx.timers().startWithFixedDelay("key", held, SECOND));
     system.advance(Duration.ofSeconds(5));
     assertEquals(1, shelf.size());

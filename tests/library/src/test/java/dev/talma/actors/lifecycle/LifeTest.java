@@ -1,10 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -22,6 +17,11 @@ import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.SystemClosedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -43,15 +43,14 @@ class LifeTest extends StyledContract {
     ActorRef<Cue> actor =
         system.spawn(
             "actor",
-            style.actor(
-                () -> {
-                  try {
-                    gate.pass();
-                  } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                  }
-                  return new Puppet("actor", journal);
-                }));
+            style.actor(() -> {
+              try {
+                gate.pass();
+              } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+              }
+              return new Puppet("actor", journal);
+            }));
     gate.awaitArrival();
     assertTrue(actor.isAlive());
     actor.send(Cue.note("before"));
@@ -92,10 +91,9 @@ class LifeTest extends StyledContract {
     var stopped = system.record(SystemEvent.Stopped.class);
     Exception cause = new Exception("checked, and thrown all the same");
     actor.send(
-        Cue.act(
-            ctx -> {
-              throw cause;
-            }));
+        Cue.act(ctx -> {
+          throw cause;
+        }));
     ExitReason reason = reason(stopped, actor);
     assertEquals(ExitReason.crashed(cause), reason);
     assertEquals(Optional.of(cause), reason.failure());
@@ -163,10 +161,9 @@ class LifeTest extends StyledContract {
       ActorRef<Cue> actor = start("crashes-" + i);
       assertFalse(actor.isEnding());
       Cue.Question crash =
-          Cue.question(
-              (_, _) -> {
-                throw new IllegalStateException("on purpose");
-              });
+          Cue.question((_, _) -> {
+            throw new IllegalStateException("on purpose");
+          });
       assertThrows(TargetStoppedException.class, () -> actor.ask(crash));
       assertTrue(actor.isEnding());
       ActorRef<Cue> busy = start("is-stopped-" + i);
@@ -185,10 +182,9 @@ class LifeTest extends StyledContract {
             "restarts",
             style.actor(() -> new Puppet("restarts", journal)).supervised(Restart.upTo(1)));
     Cue.Question crash =
-        Cue.question(
-            (_, _) -> {
-              throw new IllegalStateException("on purpose");
-            });
+        Cue.question((_, _) -> {
+          throw new IllegalStateException("on purpose");
+        });
     assertThrows(TargetStoppedException.class, () -> actor.ask(crash));
     assertFalse(actor.isEnding());
     assertThrows(TargetStoppedException.class, () -> actor.ask(crash));
@@ -213,10 +209,9 @@ class LifeTest extends StyledContract {
     CompletableFuture<ExitReason> reason = new CompletableFuture<>();
     IllegalStateException cause = new IllegalStateException("at once");
     Actor<Cue> dead =
-        style.actor(
-            () -> {
-              throw cause;
-            });
+        style.actor(() -> {
+          throw cause;
+        });
     in(
         parent,
         ctx ->
@@ -257,13 +252,12 @@ class LifeTest extends StyledContract {
     ActorRef<Cue> actor =
         system.spawn(
             "actor",
-            style.actor(
-                () ->
-                    staged(
-                        ctx -> {
-                          throw cause;
-                        },
-                        ctx -> {})));
+            style.actor(() ->
+                staged(
+                    ctx -> {
+                      throw cause;
+                    },
+                    ctx -> {})));
     assertSame(cause, system.crashes().expect(actor).cause());
     awaitEnd(actor);
     journal.expect("actor starts");
@@ -279,18 +273,17 @@ class LifeTest extends StyledContract {
     ActorRef<Cue> actor =
         system.spawn(
             "actor",
-            style.actor(
-                () ->
-                    staged(
-                        ctx -> {},
-                        ctx -> {
-                          other.send(Cue.note("bye"));
-                          answer.complete(other.ask(Cue.echo("bye"), AGES));
-                          refused.complete(
-                              assertThrows(
-                                  SystemClosedException.class,
-                                  () -> ctx.spawn("late", puppet("late"))));
-                        })));
+            style.actor(() ->
+                staged(
+                    ctx -> {},
+                    ctx -> {
+                      other.send(Cue.note("bye"));
+                      answer.complete(other.ask(Cue.echo("bye"), AGES));
+                      refused.complete(
+                          assertThrows(
+                              SystemClosedException.class,
+                              () -> ctx.spawn("late", puppet("late"))));
+                    })));
     actor.stop();
     awaitEnd(actor);
     assertEquals("bye", value(answer));
@@ -305,13 +298,12 @@ class LifeTest extends StyledContract {
         start(
             "actor",
             style
-                .actor(
-                    () ->
-                        staged(
-                            ctx -> {},
-                            ctx -> {
-                              throw new IllegalStateException("in the clean-up");
-                            }))
+                .actor(() ->
+                    staged(
+                        ctx -> {},
+                        ctx -> {
+                          throw new IllegalStateException("in the clean-up");
+                        }))
                 .supervised(Restart.always()));
     actor.stop();
     awaitEnd(actor);

@@ -1,9 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +9,10 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
@@ -67,11 +67,10 @@ class LoopTest extends Contract {
   void waitingMessagesAreDeadLettersWhenFunctionReturns() {
     Gate gate = system.gate("busy");
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              mailbox.iterator().next();
-              gate.pass();
-            });
+        system.spawn((mailbox, ctx) -> {
+          mailbox.iterator().next();
+          gate.pass();
+        });
     actor.send("taken");
     gate.awaitArrival();
     actor.send("waits");
@@ -85,12 +84,11 @@ class LoopTest extends Contract {
   @Tag("L-5")
   void childrenAreStoppedWhenFunctionReturns() {
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              ctx.spawn("child", puppet("child")).ask(Cue.echo("runs"), AGES);
-              mailbox.iterator().next();
-              journal.add("returns");
-            });
+        system.spawn((mailbox, ctx) -> {
+          ctx.spawn("child", puppet("child")).ask(Cue.echo("runs"), AGES);
+          mailbox.iterator().next();
+          journal.add("returns");
+        });
     actor.send("go");
     awaitEnd(actor);
     journal.expect("child starts", "returns", "child cleans up");
@@ -100,19 +98,18 @@ class LoopTest extends Contract {
   @Tag("LS-2")
   void secondLoopContinuesWhereFirstLoopStopped() {
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              for (String message : mailbox) {
-                journal.add("first " + message);
-                if (message.equals("b")) {
-                  break;
-                }
-              }
-              for (String message : mailbox) {
-                journal.add("second " + message);
-              }
-              journal.add("end");
-            });
+        system.spawn((mailbox, ctx) -> {
+          for (String message : mailbox) {
+            journal.add("first " + message);
+            if (message.equals("b")) {
+              break;
+            }
+          }
+          for (String message : mailbox) {
+            journal.add("second " + message);
+          }
+          journal.add("end");
+        });
     List.of("a", "b", "c").forEach(actor::send);
     actor.stop();
     awaitEnd(actor);
@@ -123,17 +120,16 @@ class LoopTest extends Contract {
   @Tag("K-3")
   void killRunsFinallyBlocksButNotCodeAfterLoop() {
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              try {
-                for (String message : mailbox) {
-                  journal.add(message);
-                }
-                journal.add("after the loop");
-              } finally {
-                journal.add("finally");
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          try {
+            for (String message : mailbox) {
+              journal.add(message);
+            }
+            journal.add("after the loop");
+          } finally {
+            journal.add("finally");
+          }
+        });
     actor.send("message");
     journal.await("message");
     actor.kill();
@@ -147,13 +143,12 @@ class LoopTest extends Contract {
     var stopped = system.record(SystemEvent.Stopped.class);
     IllegalStateException cause = new IllegalStateException("in the clean-up");
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              for (String message : mailbox) {
-                journal.add(message);
-              }
-              throw cause;
-            });
+        system.spawn((mailbox, ctx) -> {
+          for (String message : mailbox) {
+            journal.add(message);
+          }
+          throw cause;
+        });
     actor.stop();
     assertEquals(ExitReason.crashed(cause), endOf(actor, stopped));
   }
@@ -165,14 +160,13 @@ class LoopTest extends Contract {
     CompletableFuture<Thread> second = new CompletableFuture<>();
     CompletableFuture<Thread> last = new CompletableFuture<>();
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              first.complete(Thread.currentThread());
-              for (String message : mailbox) {
-                second.complete(Thread.currentThread());
-              }
-              last.complete(Thread.currentThread());
-            });
+        system.spawn((mailbox, ctx) -> {
+          first.complete(Thread.currentThread());
+          for (String message : mailbox) {
+            second.complete(Thread.currentThread());
+          }
+          last.complete(Thread.currentThread());
+        });
     actor.send("message");
     actor.stop();
     assertTrue(value(first).isVirtual());
@@ -243,12 +237,11 @@ class LoopTest extends Contract {
   void actorCanRunInsideAnotherActor() {
     Actor<Cue> handler = Style.HANDLER.actor(() -> new Puppet("inner", journal));
     ActorRef<Cue> outer =
-        system.spawn(
-            (mailbox, ctx) -> {
-              journal.add("outer starts");
-              handler.run(mailbox, ctx);
-              journal.add("outer ends");
-            });
+        system.spawn((mailbox, ctx) -> {
+          journal.add("outer starts");
+          handler.run(mailbox, ctx);
+          journal.add("outer ends");
+        });
     outer.send(Cue.note("message"));
     outer.stop();
     awaitEnd(outer);

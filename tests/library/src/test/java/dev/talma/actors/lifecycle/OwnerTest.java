@@ -1,14 +1,14 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorOwner;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

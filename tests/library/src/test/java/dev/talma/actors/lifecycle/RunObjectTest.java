@@ -1,13 +1,13 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.talma.ActorRef;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.BehaviourContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,10 +29,9 @@ class RunObjectTest extends StyledContract {
     assertNotSame(first, object(actor, "second"));
     assertNotSame(first, object(start("other"), "first"));
     actor.send(
-        Cue.act(
-            _ -> {
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          throw new IllegalStateException("on purpose");
+        }));
     assertNotSame(first, object(actor, "first"));
   }
 }

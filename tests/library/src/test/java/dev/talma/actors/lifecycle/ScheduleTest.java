@@ -1,8 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +8,9 @@ import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
@@ -51,11 +51,10 @@ class ScheduleTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("after the schedule");
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.schedule(TICK, Duration.ZERO);
-              gate.pass();
-            }));
+        Cue.act(ctx -> {
+          ctx.schedule(TICK, Duration.ZERO);
+          gate.pass();
+        }));
     gate.awaitArrival();
     actor.send(Cue.note("sent before the clock moved"));
     system.time().advance(Duration.ZERO);
@@ -284,11 +283,10 @@ class ScheduleTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     Cancellable[] ticks = new Cancellable[1];
     Cue tick =
-        Cue.act(
-            _ -> {
-              journal.add("tick");
-              ticks[0].cancel();
-            });
+        Cue.act(_ -> {
+          journal.add("tick");
+          ticks[0].cancel();
+        });
     tell(actor, ctx -> ticks[0] = ctx.scheduleEvery(tick, SECOND));
     system.advance(Duration.ofMinutes(1));
     assertEquals(List.of("tick"), journal.of("tick"));

@@ -1,9 +1,5 @@
 package dev.talma.actors.lifecycle;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.ExitReason;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
 import java.util.List;
@@ -100,21 +100,19 @@ class StopReasonTest extends StyledContract {
     var ofOther = witness(other);
     Gate gate = hold(actor);
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.stopNow(ExitReason.normal());
-              ctx.stopNow(ExitReason.shutdown("second"));
-              ctx.stopNow();
-            }));
+        Cue.act(ctx -> {
+          ctx.stopNow(ExitReason.normal());
+          ctx.stopNow(ExitReason.shutdown("second"));
+          ctx.stopNow();
+        }));
     actor.stop(ExitReason.shutdown("third"));
     gate.open();
     assertEquals("down actor normal", News.of(value(ofActor)));
     other.send(
-        Cue.act(
-            ctx -> {
-              ctx.stopNow();
-              ctx.stopNow(ExitReason.normal());
-            }));
+        Cue.act(ctx -> {
+          ctx.stopNow();
+          ctx.stopNow(ExitReason.normal());
+        }));
     assertEquals("down other shutdown", News.of(value(ofOther)));
   }
 

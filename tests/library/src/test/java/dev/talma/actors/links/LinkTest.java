@@ -1,10 +1,5 @@
 package dev.talma.actors.links;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +12,11 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
@@ -144,11 +144,10 @@ class LinkTest extends StyledContract {
     link(one, other);
     Gate gate = system.gate("busy");
     other.send(
-        Cue.act(
-            _ -> {
-              gate.pass();
-              journal.add("other: done");
-            }));
+        Cue.act(_ -> {
+          gate.pass();
+          journal.add("other: done");
+        }));
     gate.awaitArrival();
     one.kill();
     Await.until("the exit signal waits in the mailbox", PATIENCE, () -> other.waiting() == 1);
@@ -167,11 +166,10 @@ class LinkTest extends StyledContract {
     ActorRef<Cue> other = watched("other");
     link(one, other);
     one.send(
-        Cue.act(
-            _ -> {
-              other.send(Cue.note("last words"));
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          other.send(Cue.note("last words"));
+          throw new IllegalStateException("on purpose");
+        }));
     awaitDown("other crashed on purpose");
     assertEquals(List.of("other: last words"), journal.of("other: "));
   }
@@ -215,11 +213,10 @@ class LinkTest extends StyledContract {
     link(one, other);
     Gate gate = system.gate("before the unlink");
     one.send(
-        Cue.act(
-            ctx -> {
-              gate.pass();
-              ctx.unlink(other);
-            }));
+        Cue.act(ctx -> {
+          gate.pass();
+          ctx.unlink(other);
+        }));
     gate.awaitArrival();
     other.send(Cue.crash("on purpose"));
     Await.until("the exit signal waits in the mailbox", PATIENCE, () -> one.waiting() == 1);
@@ -357,10 +354,9 @@ class LinkTest extends StyledContract {
   void spawnLinkedLinksChildBeforeItRuns() {
     ActorRef<Cue> parent = watched("parent");
     Actor<Cue> stillborn =
-        style.actor(
-            () -> {
-              throw new IllegalStateException("at birth");
-            });
+        style.actor(() -> {
+          throw new IllegalStateException("at birth");
+        });
     tell(parent, ctx -> ctx.spawnLinked("child", stillborn));
     awaitDown("parent crashed at birth");
     ActorRef<Cue> other = watched("other");

@@ -1,8 +1,5 @@
 package dev.talma.actors.links;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,6 +7,9 @@ import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;
@@ -26,11 +26,10 @@ class LinkedCrashTest extends StyledContract {
   private void crashBoth(ActorRef<Cue> actor, ActorRef<Cue> linked) {
     Gate gate = system.gate("before the crash");
     actor.send(
-        Cue.act(
-            _ -> {
-              gate.pass();
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          gate.pass();
+          throw new IllegalStateException("on purpose");
+        }));
     gate.awaitArrival();
     linked.send(Cue.crash("linked"));
     awaitEnd(linked);
@@ -40,10 +39,9 @@ class LinkedCrashTest extends StyledContract {
   /// Lets `actor` crash at the `join` of a task that fails.
   private void crashAtATask(ActorRef<Cue> actor) {
     actor.send(
-        Cue.act(
-            ctx -> {
-              int _ = Task.async(ctx, () -> Integer.parseInt("five")).join();
-            }));
+        Cue.act(ctx -> {
+          int _ = Task.async(ctx, () -> Integer.parseInt("five")).join();
+        }));
   }
 
   private ActorRef<Cue> startRestarting() {
@@ -76,10 +74,9 @@ class LinkedCrashTest extends StyledContract {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     ActorRef<Cue> actor = startRestarting();
     actor.send(
-        Cue.act(
-            ctx -> {
-              int _ = tasks.async(ctx, () -> Integer.parseInt("five")).join();
-            }));
+        Cue.act(ctx -> {
+          int _ = tasks.async(ctx, () -> Integer.parseInt("five")).join();
+        }));
     settled(actor); // the exit signal may be behind this request, but not behind the next one
     settled(actor);
     assertEquals(1, system.counters().restarts());

@@ -1,9 +1,5 @@
 package dev.talma.actors.links;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +13,10 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
@@ -208,23 +208,22 @@ class MonitorTest extends StyledContract {
     ActorRef<Cue> target =
         start(
             "target",
-            style.actor(
-                () ->
-                    new Handler<>() {
-                      @Override
-                      public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                        if (cue instanceof Cue.Question question) {
-                          question.treatment().of(question, ctx);
-                        } else {
-                          watcher.send(cue);
-                        }
-                      }
+            style.actor(() ->
+                new Handler<>() {
+                  @Override
+                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                    if (cue instanceof Cue.Question question) {
+                      question.treatment().of(question, ctx);
+                    } else {
+                      watcher.send(cue);
+                    }
+                  }
 
-                      @Override
-                      public void terminate(ExitReason reason, Context<Cue> ctx) {
-                        watcher.send(Cue.note("last words"));
-                      }
-                    }));
+                  @Override
+                  public void terminate(ExitReason reason, Context<Cue> ctx) {
+                    watcher.send(Cue.note("last words"));
+                  }
+                }));
     watch(watcher, target);
     Gate gate = hold(watcher);
     for (int i = 0; i < ROUNDS; i++) {
@@ -248,11 +247,10 @@ class MonitorTest extends StyledContract {
     ActorRef<Cue> target = start("target");
     watch(watcher, target);
     target.send(
-        Cue.act(
-            _ -> {
-              watcher.send(Cue.note("last words"));
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          watcher.send(Cue.note("last words"));
+          throw new IllegalStateException("on purpose");
+        }));
     journal.awaitLine("watcher: down target crashed on purpose");
     assertEquals(
         List.of("watcher: last words", "watcher: down target crashed on purpose"),
@@ -271,11 +269,10 @@ class MonitorTest extends StyledContract {
               ctx.monitor(
                   target,
                   down ->
-                      Cue.act(
-                          _ -> {
-                            system.spawn("target", puppet("again")).stop();
-                            journal.add("came back");
-                          })));
+                      Cue.act(_ -> {
+                        system.spawn("target", puppet("again")).stop();
+                        journal.add("came back");
+                      })));
       target.stop();
       journal.awaitLine("came back");
       journal.clear();
@@ -325,11 +322,10 @@ class MonitorTest extends StyledContract {
     Cancellable monitor = watch(watcher, target);
     Gate gate = system.gate("before the cancel");
     watcher.send(
-        Cue.act(
-            _ -> {
-              gate.pass();
-              monitor.cancel();
-            }));
+        Cue.act(_ -> {
+          gate.pass();
+          monitor.cancel();
+        }));
     gate.awaitArrival();
     target.stop();
     awaitWaiting(watcher, 1);
@@ -395,10 +391,9 @@ class MonitorTest extends StyledContract {
   void spawnMonitoredWatchesChildBeforeItRuns() {
     ActorRef<Cue> watcher = start("watcher");
     Actor<Cue> stillborn =
-        style.actor(
-            () -> {
-              throw new IllegalStateException("at birth");
-            });
+        style.actor(() -> {
+          throw new IllegalStateException("at birth");
+        });
     for (int round = 0; round < ROUNDS; round++) {
       String name = "child-" + round;
       tell(watcher, ctx -> ctx.spawnMonitored(name, stillborn, News::note));
@@ -465,10 +460,9 @@ class MonitorTest extends StyledContract {
         watcher,
         ctx -> {
           BehaviourContext.of(ctx)
-              .onSignal(
-                  signal -> {
-                    throw new IllegalStateException("cannot hear");
-                  });
+              .onSignal(signal -> {
+                throw new IllegalStateException("cannot hear");
+              });
           ctx.monitor(target);
         });
     target.stop();

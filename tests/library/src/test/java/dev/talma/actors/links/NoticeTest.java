@@ -1,8 +1,5 @@
 package dev.talma.actors.links;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,6 +7,9 @@ import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.Down;
 import dev.talma.ExitReason;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.List;
@@ -93,11 +93,10 @@ class NoticeTest extends StyledContract {
               ctx.monitor(
                   actor,
                   down ->
-                      Cue.act(
-                          in -> {
-                            in.system().spawn(down.ref().name(), puppet("heir"));
-                            journal.add("the name was free");
-                          })));
+                      Cue.act(in -> {
+                        in.system().spawn(down.ref().name(), puppet("heir"));
+                        journal.add("the name was free");
+                      })));
       if (i % 2 == 0) {
         actor.kill();
       } else {

@@ -1,9 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.MailboxContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +11,10 @@ import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.SendInterruptedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.MailboxContract;
 import dev.talma.observation.DeadLetter;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
@@ -35,12 +35,11 @@ class BlockingMailboxTest extends MailboxContract {
     ActorRef<Cue> actor = start(2, Overflow.BLOCK);
     Gate gate = fill(actor, 2);
     Other sender =
-        new Other(
-            () -> {
-              actor.send(Cue.note("3"));
-              actor.send(Cue.note("4"));
-              actor.send(Cue.note("5"));
-            });
+        new Other(() -> {
+          actor.send(Cue.note("3"));
+          actor.send(Cue.note("4"));
+          actor.send(Cue.note("5"));
+        });
     sender.waits();
     assertEquals(2, actor.waiting());
     gate.open();
@@ -88,11 +87,10 @@ class BlockingMailboxTest extends MailboxContract {
       ActorRef<Cue> actor = start(1, Overflow.BLOCK);
       Gate gate = system.gate("before the end");
       actor.send(
-          Cue.act(
-              ctx -> {
-                gate.pass();
-                ctx.stopNow();
-              }));
+          Cue.act(ctx -> {
+            gate.pass();
+            ctx.stopNow();
+          }));
       gate.awaitArrival();
       actor.send(Cue.note("waits"));
       Cue late = Cue.note("waits for room, kill is " + kill);
@@ -134,11 +132,10 @@ class BlockingMailboxTest extends MailboxContract {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = hold(actor);
     Other sender =
-        new Other(
-            () -> {
-              Thread.currentThread().interrupt();
-              actor.send(Cue.note("1"));
-            });
+        new Other(() -> {
+          Thread.currentThread().interrupt();
+          actor.send(Cue.note("1"));
+        });
     assertTrue(value(sender.interrupted), "the interrupt flag is still set");
     gate.open();
     system.settle();

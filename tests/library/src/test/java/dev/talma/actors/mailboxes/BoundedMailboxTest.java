@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +9,9 @@ import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Await;
@@ -40,15 +40,14 @@ class BoundedMailboxTest extends StyledContract {
   private static CompletableFuture<String> sending(ActorRef<Cue> actor, Cue cue) {
     CompletableFuture<String> outcome = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                actor.send(cue);
-                outcome.complete("sent");
-              } catch (RuntimeException e) {
-                outcome.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            actor.send(cue);
+            outcome.complete("sent");
+          } catch (RuntimeException e) {
+            outcome.completeExceptionally(e);
+          }
+        });
     return outcome;
   }
 

@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -10,6 +7,9 @@ import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.Restart;
 import dev.talma.Selection;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.Held;
@@ -99,33 +99,30 @@ class FormerRunTest extends StyledContract {
   @Tag("H-3")
   void noticeOfMonitorIsDropped() {
     ActorRef<Cue> other = start("other");
-    assertNextRunGetsOnlyMessage(
-        ctx -> {
-          ctx.monitor(other, _ -> holding("down"));
-          other.stop();
-        });
+    assertNextRunGetsOnlyMessage(ctx -> {
+      ctx.monitor(other, _ -> holding("down"));
+      other.stop();
+    });
   }
 
   @Test
   @Tag("H-3")
   void exitOfChildIsDropped() {
-    assertNextRunGetsOnlyMessage(
-        ctx -> {
-          ctx.trapExits(_ -> holding("exit"));
-          ctx.<Cue>spawnLinked((_, _) -> {});
-        });
+    assertNextRunGetsOnlyMessage(ctx -> {
+      ctx.trapExits(_ -> holding("exit"));
+      ctx.<Cue>spawnLinked((_, _) -> {});
+    });
   }
 
   @Test
   @Tag("H-3")
   void eventThroughAdapterIsDropped() {
     ActorRef<Cue> other = start("other");
-    assertNextRunGetsOnlyMessage(
-        ctx -> {
-          var adapter = ctx.adapt(SystemEvent.Stopped.class, _ -> holding("event"));
-          ctx.system().subscribe(SystemEvent.Stopped.class, adapter);
-          other.stop();
-        });
+    assertNextRunGetsOnlyMessage(ctx -> {
+      var adapter = ctx.adapt(SystemEvent.Stopped.class, _ -> holding("event"));
+      ctx.system().subscribe(SystemEvent.Stopped.class, adapter);
+      other.stop();
+    });
   }
 
   @Test
@@ -133,12 +130,11 @@ class FormerRunTest extends StyledContract {
   void exitOfLinkedActorStaysBecauseLinksSurviveRestart() {
     ActorRef<Cue> other = start("other");
     ActorRef<Cue> ref =
-        startAndHold(
-            ctx -> {
-              ctx.trapExits(_ -> holding("exit"));
-              ctx.link(other);
-              other.stop();
-            });
+        startAndHold(ctx -> {
+          ctx.trapExits(_ -> holding("exit"));
+          ctx.link(other);
+          other.stop();
+        });
     ref.send(Cue.crash("on purpose"));
     settled(ref);
     assertEquals(List.of("got exit"), journal.of("got"));
@@ -149,11 +145,10 @@ class FormerRunTest extends StyledContract {
   void tickThatWasPutBackBeforeCrashIsDropped() {
     ActorRef<Cue> ref = startAndHold(ctx -> ctx.schedule(holding("tick"), Duration.ZERO));
     ref.send(
-        Cue.act(
-            _ -> {
-              held.forEach(Held::redeliver);
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          held.forEach(Held::redeliver);
+          throw new IllegalStateException("on purpose");
+        }));
     settled(ref);
     assertEquals(List.of(), journal.of("got"));
   }

@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.MailboxContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +8,9 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.MailboxContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
 import dev.talma.plumbing.BehaviourContext;

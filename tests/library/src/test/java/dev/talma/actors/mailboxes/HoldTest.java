@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +12,9 @@ import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.plumbing.BehaviourContext;
@@ -126,13 +126,12 @@ class HoldTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     actor.send(shelved("a"));
     actor.send(
-        Cue.act(
-            ctx -> {
-              holding.set(false);
-              Held<Cue> held = shelf.getFirst();
-              held.redeliver();
-              held.redeliver();
-            }));
+        Cue.act(ctx -> {
+          holding.set(false);
+          Held<Cue> held = shelf.getFirst();
+          held.redeliver();
+          held.redeliver();
+        }));
     settled(actor);
     tell(actor, ctx -> shelf.getFirst().redeliver());
     settled(actor);
@@ -144,14 +143,13 @@ class HoldTest extends StyledContract {
   void askerOfHeldRequestKeepsWaiting() {
     ActorRef<Cue> actor = start("actor");
     Cue.Question question =
-        Cue.question(
-            (asked, ctx) -> {
-              if (holding.get()) {
-                shelf.add(BehaviourContext.of(ctx).hold());
-              } else {
-                ctx.reply(asked, "in the end");
-              }
-            });
+        Cue.question((asked, ctx) -> {
+          if (holding.get()) {
+            shelf.add(BehaviourContext.of(ctx).hold());
+          } else {
+            ctx.reply(asked, "in the end");
+          }
+        });
     var answer = actor.askAsync(question, AGES);
     var givenUp = actor.askAsync(question, AGES);
     settled(actor);
@@ -171,11 +169,10 @@ class HoldTest extends StyledContract {
     settled(actor);
     Gate gate = hold(actor);
     Cue crash =
-        Cue.act(
-            ctx -> {
-              holding.set(false);
-              throw new IllegalStateException("on purpose");
-            });
+        Cue.act(ctx -> {
+          holding.set(false);
+          throw new IllegalStateException("on purpose");
+        });
     actor.send(crash);
     actor.send(Cue.note("waits"));
     gate.open();
@@ -190,14 +187,13 @@ class HoldTest extends StyledContract {
   void messageHeldJustBeforeCrashIsNotLost() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Cue message =
-        Cue.act(
-            ctx -> {
-              if (holding.getAndSet(false)) {
-                BehaviourContext.of(ctx).hold();
-                throw new IllegalStateException("on purpose");
-              }
-              journal.add("actor: second try");
-            });
+        Cue.act(ctx -> {
+          if (holding.getAndSet(false)) {
+            BehaviourContext.of(ctx).hold();
+            throw new IllegalStateException("on purpose");
+          }
+          journal.add("actor: second try");
+        });
     actor.send(message);
     settled(actor);
     assertEquals(List.of("actor: second try"), journal.of("actor:"));
@@ -226,33 +222,29 @@ class HoldTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<IllegalStateException> twice = new CompletableFuture<>();
     actor.send(
-        Cue.act(
-            ctx -> {
-              BehaviourContext.of(ctx).hold();
-              twice.complete(
-                  assertThrows(IllegalStateException.class, () -> BehaviourContext.of(ctx).hold()));
-            }));
+        Cue.act(ctx -> {
+          BehaviourContext.of(ctx).hold();
+          twice.complete(
+              assertThrows(IllegalStateException.class, () -> BehaviourContext.of(ctx).hold()));
+        }));
     assertSays(value(twice), "contract:/actor", "handles no message now");
     CompletableFuture<IllegalStateException> answered = new CompletableFuture<>();
     CompletableFuture<IllegalStateException> held = new CompletableFuture<>();
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  ctx.reply(question, "answered");
-                  answered.complete(
-                      assertThrows(
-                          IllegalStateException.class, () -> BehaviourContext.of(ctx).hold()));
-                }));
+            Cue.question((question, ctx) -> {
+              ctx.reply(question, "answered");
+              answered.complete(
+                  assertThrows(IllegalStateException.class, () -> BehaviourContext.of(ctx).hold()));
+            }));
     assertEquals("answered", answer);
     assertSays(value(answered), "contract:/actor", "cannot hold it");
     actor.askAsync(
-        Cue.question(
-            (question, ctx) -> {
-              BehaviourContext.of(ctx).hold();
-              held.complete(
-                  assertThrows(IllegalStateException.class, () -> ctx.reply(question, "held")));
-            }),
+        Cue.question((question, ctx) -> {
+          BehaviourContext.of(ctx).hold();
+          held.complete(
+              assertThrows(IllegalStateException.class, () -> ctx.reply(question, "held")));
+        }),
         AGES);
     assertSays(value(held), "contract:/actor", "does not handle");
   }

@@ -1,6 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.ReceiveContract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +11,7 @@ import dev.talma.Mailbox;
 import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.Selection;
+import dev.talma.actors.contract.ReceiveContract;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.Held;
 import dev.talma.testkit.Gate;
@@ -97,12 +97,11 @@ class MarkTest extends ReceiveContract {
     reader.send(text("a"));
     Gate gate = system.gate("a is behind it");
     reader.send(
-        new Line.Turn(
-            (mailbox, _) -> {
-              gate.pass();
-              journal.add("took " + mailbox.receive(mark[0], is("c"), Duration.ZERO));
-              journal.add("took " + mailbox.receive(mark[0], is("c"), Duration.ZERO));
-            }));
+        new Line.Turn((mailbox, _) -> {
+          gate.pass();
+          journal.add("took " + mailbox.receive(mark[0], is("c"), Duration.ZERO));
+          journal.add("took " + mailbox.receive(mark[0], is("c"), Duration.ZERO));
+        }));
     gate.awaitArrival();
     reader.send(text("b"));
     reader.send(text("c"));
@@ -117,15 +116,14 @@ class MarkTest extends ReceiveContract {
     CompletableFuture<Mailbox.Mark> mark = new CompletableFuture<>();
     other.send(new Line.Turn((mailbox, _) -> mark.complete(mailbox.mark())));
     Mailbox.Mark foreign = value(mark);
-    script(
-        (mailbox, _) -> {
-          assertThrows(
-              IllegalStateException.class, () -> mailbox.receive(foreign, is("a"), Duration.ZERO));
-          assertThrows(
-              IllegalArgumentException.class,
-              () -> mailbox.receive(new Mailbox.Mark() {}, is("a"), Duration.ZERO));
-          journal.add("done");
-        });
+    script((mailbox, _) -> {
+      assertThrows(
+          IllegalStateException.class, () -> mailbox.receive(foreign, is("a"), Duration.ZERO));
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> mailbox.receive(new Mailbox.Mark() {}, is("a"), Duration.ZERO));
+      journal.add("done");
+    });
     journal.await("done");
   }
 
@@ -280,19 +278,16 @@ class MarkTest extends ReceiveContract {
     Mailbox.Mark[] mark = new Mailbox.Mark[1];
     ActorRef<Line> reader = system.spawn("reader", reader().supervised(Restart.always()));
     reader.send(
-        new Line.Turn(
-            (mailbox, _) -> {
-              mark[0] = mailbox.mark();
-              throw new IllegalStateException("on purpose");
-            }));
+        new Line.Turn((mailbox, _) -> {
+          mark[0] = mailbox.mark();
+          throw new IllegalStateException("on purpose");
+        }));
     reader.send(
-        new Line.Turn(
-            (mailbox, _) -> {
-              assertThrows(
-                  IllegalStateException.class,
-                  () -> mailbox.receive(mark[0], is("a"), Duration.ZERO));
-              journal.add("done");
-            }));
+        new Line.Turn((mailbox, _) -> {
+          assertThrows(
+              IllegalStateException.class, () -> mailbox.receive(mark[0], is("a"), Duration.ZERO));
+          journal.add("done");
+        }));
     journal.await("done");
   }
 }

@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static dev.talma.Selection.skip;
 import static dev.talma.Selection.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,6 +10,9 @@ import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
@@ -70,15 +70,14 @@ class ReceiveAndEndTest extends Contract {
   void actorThatIgnoresStopReceivesNothingMore() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              assertThrows(ActorStoppingException.class, () -> receive(mailbox, "never"));
-              assertThrows(ActorStoppingException.class, () -> receive(mailbox, "never"));
-              for (String message : mailbox) {
-                journal.add(message);
-              }
-              journal.add("end");
-            });
+        system.spawn((mailbox, ctx) -> {
+          assertThrows(ActorStoppingException.class, () -> receive(mailbox, "never"));
+          assertThrows(ActorStoppingException.class, () -> receive(mailbox, "never"));
+          for (String message : mailbox) {
+            journal.add(message);
+          }
+          journal.add("end");
+        });
     actor.stop();
     actor.send("late");
     assertEquals(ExitReason.shutdown(), end(stopped, actor));
@@ -89,13 +88,12 @@ class ReceiveAndEndTest extends Contract {
   @Tag("R-7")
   void stopDuringReceiveFailsRequestThatIsBeingHandled() {
     ActorRef<Cue> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              for (Cue cue : mailbox) {
-                journal.add("handling");
-                mailbox.receive(each -> skip());
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          for (Cue cue : mailbox) {
+            journal.add("handling");
+            mailbox.receive(each -> skip());
+          }
+        });
     Cue.Question question = Cue.question((asked, ctx) -> {});
     var answer = actor.askAsync(question, AGES);
     journal.await("handling");
@@ -111,12 +109,11 @@ class ReceiveAndEndTest extends Contract {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> linked = start("linked");
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              ctx.link(linked);
-              journal.add("waits");
-              receive(mailbox, "never");
-            });
+        system.spawn((mailbox, ctx) -> {
+          ctx.link(linked);
+          journal.add("waits");
+          receive(mailbox, "never");
+        });
     journal.awaitLine("waits");
     linked.stop(ExitReason.shutdown("tired"));
     assertEquals(ExitReason.shutdown("tired"), end(stopped, actor));
@@ -127,12 +124,11 @@ class ReceiveAndEndTest extends Contract {
   void killEndsReceiveWithoutCleanUp() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              journal.add("waits");
-              receive(mailbox, "never");
-              journal.add("goes on");
-            });
+        system.spawn((mailbox, ctx) -> {
+          journal.add("waits");
+          receive(mailbox, "never");
+          journal.add("goes on");
+        });
     journal.awaitLine("waits");
     actor.kill();
     assertEquals(ExitReason.killed(), end(stopped, actor));

@@ -1,7 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.ReceiveContract;
-import dev.talma.actors.contract.Cue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -14,6 +12,8 @@ import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.ReceiveContract;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.plumbing.BehaviourContext;
@@ -79,14 +79,13 @@ class ReceiveEventsTest extends ReceiveContract {
     ActorRef<Line> reader = system.spawn("reader", reader());
     Gate gate = system.gate("all is sent");
     reader.send(
-        new Line.Turn(
-            (mailbox, _) -> {
-              gate.pass();
-              journal.add("took " + mailbox.receive(is("b")));
-              journal.add("took " + mailbox.receive(is("a")));
-              assertThrows(ActorStoppingException.class, () -> mailbox.receive(is("after")));
-              journal.add("asked to stop");
-            }));
+        new Line.Turn((mailbox, _) -> {
+          gate.pass();
+          journal.add("took " + mailbox.receive(is("b")));
+          journal.add("took " + mailbox.receive(is("a")));
+          assertThrows(ActorStoppingException.class, () -> mailbox.receive(is("after")));
+          journal.add("asked to stop");
+        }));
     gate.awaitArrival();
     reader.send(text("a"));
     reader.send(text("b"));
@@ -110,15 +109,14 @@ class ReceiveEventsTest extends ReceiveContract {
     gate.open();
     for (Function<Mailbox<Line>, Optional<?>> form : forms) {
       ActorRef<Line> reader =
-          script(
-              (mailbox, _) -> {
-                try {
-                  var _ = form.apply(mailbox);
-                } catch (ActorStoppingException stopping) {
-                  journal.add("stopping");
-                  throw stopping;
-                }
-              });
+          script((mailbox, _) -> {
+            try {
+              var _ = form.apply(mailbox);
+            } catch (ActorStoppingException stopping) {
+              journal.add("stopping");
+              throw stopping;
+            }
+          });
       system.settle();
       reader.stop();
       awaitEnd(reader);
@@ -131,15 +129,14 @@ class ReceiveEventsTest extends ReceiveContract {
   @Tag("R-7")
   void childrenAreGoneBeforeReceiveEndsWithStop() {
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              ActorRef<Cue> child = ctx.spawn("child", puppet("child"));
-              try {
-                mailbox.receive(is("none"));
-              } catch (ActorStoppingException stopping) {
-                journal.add("the child lives: " + child.isAlive());
-              }
-            });
+        script((mailbox, ctx) -> {
+          ActorRef<Cue> child = ctx.spawn("child", puppet("child"));
+          try {
+            mailbox.receive(is("none"));
+          } catch (ActorStoppingException stopping) {
+            journal.add("the child lives: " + child.isAlive());
+          }
+        });
     journal.awaitLine("child starts");
     reader.stop();
     awaitEnd(reader);
@@ -151,13 +148,12 @@ class ReceiveEventsTest extends ReceiveContract {
   void interruptStaysSetDuringReceive() {
     Thread[] thread = new Thread[1];
     ActorRef<Line> reader =
-        script(
-            (mailbox, _) -> {
-              thread[0] = Thread.currentThread();
-              journal.add("waits");
-              mailbox.receive(is("a"));
-              journal.add("interrupted: " + Thread.interrupted());
-            });
+        script((mailbox, _) -> {
+          thread[0] = Thread.currentThread();
+          journal.add("waits");
+          mailbox.receive(is("a"));
+          journal.add("interrupted: " + Thread.interrupted());
+        });
     journal.await("waits");
     system.settle();
     thread[0].interrupt();
@@ -192,14 +188,13 @@ class ReceiveEventsTest extends ReceiveContract {
     ActorRef<Cue> watched = start("watched");
     ActorRef<Cue> linked = start("linked");
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              BehaviourContext.of(ctx)
-                  .onSignal(signal -> journal.add("signal of " + signal.ref().name()));
-              ctx.monitor(watched);
-              ctx.link(linked);
-              mailbox.receive(is("none"));
-            });
+        script((mailbox, ctx) -> {
+          BehaviourContext.of(ctx)
+              .onSignal(signal -> journal.add("signal of " + signal.ref().name()));
+          ctx.monitor(watched);
+          ctx.link(linked);
+          mailbox.receive(is("none"));
+        });
     system.settle();
     watched.stop();
     journal.awaitLine("signal of watched");
@@ -213,14 +208,13 @@ class ReceiveEventsTest extends ReceiveContract {
   void cancelledTickIsNotSelected() {
     Gate gate = system.gate("the tick waits");
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              var tick = ctx.schedule(text("tick"), SECOND);
-              gate.pass();
-              assertEquals(Optional.empty(), mailbox.receive(is("none"), Duration.ZERO));
-              tick.cancel();
-              journal.add("took " + mailbox.receive(is("tick"), Duration.ZERO));
-            });
+        script((mailbox, ctx) -> {
+          var tick = ctx.schedule(text("tick"), SECOND);
+          gate.pass();
+          assertEquals(Optional.empty(), mailbox.receive(is("none"), Duration.ZERO));
+          tick.cancel();
+          journal.add("took " + mailbox.receive(is("tick"), Duration.ZERO));
+        });
     gate.awaitArrival();
     system.advance(SECOND, reader);
     gate.open();

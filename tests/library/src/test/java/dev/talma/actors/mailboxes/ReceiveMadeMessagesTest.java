@@ -1,13 +1,13 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.ReceiveContract;
-import dev.talma.actors.contract.Cue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorRef;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.ReceiveContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -63,18 +63,17 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   void adapterFunctionRunsOnceForSkippedMessage() {
     CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              adapter.complete(
-                  ctx.adapt(
-                      String.class,
-                      text -> {
-                        journal.add("makes " + text);
-                        return text(text);
-                      }));
-              journal.add("took " + mailbox.receive(is("last")));
-              journal.add("took " + mailbox.receive(is("b")));
-            });
+        script((mailbox, ctx) -> {
+          adapter.complete(
+              ctx.adapt(
+                  String.class,
+                  text -> {
+                    journal.add("makes " + text);
+                    return text(text);
+                  }));
+          journal.add("took " + mailbox.receive(is("last")));
+          journal.add("took " + mailbox.receive(is("b")));
+        });
     for (String each : List.of("a", "b", "last")) {
       value(adapter).send(each);
     }
@@ -90,18 +89,17 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
     for (boolean caught : List.of(true, false)) {
       CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
       ActorRef<Line> reader =
-          script(
-              (mailbox, ctx) -> {
-                adapter.complete(ctx.adapt(String.class, _ -> fail()));
-                try {
-                  String _ = mailbox.receive(is("none"));
-                } catch (IllegalStateException failure) {
-                  if (!caught) {
-                    throw failure;
-                  }
-                  journal.add("took " + mailbox.receive(is("none"), Duration.ZERO));
-                }
-              });
+          script((mailbox, ctx) -> {
+            adapter.complete(ctx.adapt(String.class, _ -> fail()));
+            try {
+              String _ = mailbox.receive(is("none"));
+            } catch (IllegalStateException failure) {
+              if (!caught) {
+                throw failure;
+              }
+              journal.add("took " + mailbox.receive(is("none"), Duration.ZERO));
+            }
+          });
       value(adapter).send("caught " + caught);
       reader.stop();
       awaitEnd(reader);
@@ -141,16 +139,15 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   @Tag("R-11")
   void skippedMessageOfReplacedTimerIsNotSelected() {
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              ctx.timers().start("key", text("first"), SECOND);
-              journal.add("took " + mailbox.receive(is("go on")));
-              journal.add("active " + ctx.timers().isActive("key"));
-              ctx.timers().start("key", text("second"), SECOND);
-              journal.add("took " + mailbox.receive(is("first"), Duration.ZERO));
-              journal.add("took " + mailbox.receive(is("second")));
-              journal.add("active " + ctx.timers().isActive("key"));
-            });
+        script((mailbox, ctx) -> {
+          ctx.timers().start("key", text("first"), SECOND);
+          journal.add("took " + mailbox.receive(is("go on")));
+          journal.add("active " + ctx.timers().isActive("key"));
+          ctx.timers().start("key", text("second"), SECOND);
+          journal.add("took " + mailbox.receive(is("first"), Duration.ZERO));
+          journal.add("took " + mailbox.receive(is("second")));
+          journal.add("active " + ctx.timers().isActive("key"));
+        });
     system.advance(SECOND);
     reader.send(text("go on"));
     system.settle();

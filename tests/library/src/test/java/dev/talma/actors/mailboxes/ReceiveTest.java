@@ -1,8 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static dev.talma.Selection.skip;
 import static dev.talma.Selection.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,6 +10,9 @@ import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.NotAnsweredException;
 import dev.talma.Request;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -43,11 +43,10 @@ class ReceiveTest extends Contract {
   @Tag("R-1")
   void receiveReturnsValueMadeBySelector() {
     ActorRef<String> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              int length = mailbox.receive(m -> m.isEmpty() ? skip() : take(m.length()));
-              journal.add("length " + length);
-            });
+        system.spawn((mailbox, ctx) -> {
+          int length = mailbox.receive(m -> m.isEmpty() ? skip() : take(m.length()));
+          journal.add("length " + length);
+        });
     actor.send("");
     actor.send("four");
     journal.await("length 4");
@@ -66,20 +65,17 @@ class ReceiveTest extends Contract {
   void requestOfLoopStaysOpenWhileReceivedRequestIsAnswered() {
     Gate asked = system.gate("asked");
     ActorRef<Desk> desk =
-        system.spawn(
-            (mailbox, ctx) -> {
-              for (Desk message : mailbox) {
-                if (message instanceof Desk.Order order) {
-                  asked.pass();
-                  Desk.Count count =
-                      mailbox.receive(m -> m instanceof Desk.Count c ? take(c) : skip());
-                  ctx.reply(count, 1);
-                  int amount =
-                      mailbox.receive(m -> m instanceof Desk.Price(int a) ? take(a) : skip());
-                  ctx.reply(order, order.item() + " for " + amount);
-                }
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          for (Desk message : mailbox) {
+            if (message instanceof Desk.Order order) {
+              asked.pass();
+              Desk.Count count = mailbox.receive(m -> m instanceof Desk.Count c ? take(c) : skip());
+              ctx.reply(count, 1);
+              int amount = mailbox.receive(m -> m instanceof Desk.Price(int a) ? take(a) : skip());
+              ctx.reply(order, order.item() + " for " + amount);
+            }
+          }
+        });
     var order = desk.askAsync(new Desk.Order("book"), AGES);
     asked.awaitArrival();
     desk.send(new Desk.Price(5));
@@ -94,16 +90,15 @@ class ReceiveTest extends Contract {
   void requestThatReceiveTookIsHandledAtNextReceiveOrTurn() {
     Gate gate = system.gate("in between");
     ActorRef<Desk> desk =
-        system.spawn(
-            (mailbox, ctx) -> {
-              mailbox.receive(m -> m instanceof Desk.Count ? take(m) : skip());
-              gate.pass();
-              mailbox.receive(m -> m instanceof Desk.Count ? take(m) : skip());
-              gate.pass();
-              for (Desk message : mailbox) {
-                journal.add("a turn");
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          mailbox.receive(m -> m instanceof Desk.Count ? take(m) : skip());
+          gate.pass();
+          mailbox.receive(m -> m instanceof Desk.Count ? take(m) : skip());
+          gate.pass();
+          for (Desk message : mailbox) {
+            journal.add("a turn");
+          }
+        });
     var first = desk.askAsync(new Desk.Count(), AGES);
     var second = desk.askAsync(new Desk.Count(), AGES);
     gate.awaitArrival();
@@ -124,22 +119,20 @@ class ReceiveTest extends Contract {
     CompletableFuture<Cancellable> timer = new CompletableFuture<>();
     ActorRef<Cue> target = start("target");
     ActorRef<Cue> actor =
-        system.spawn(
-            (mailbox, ctx) -> {
-              ctx.monitor(target, down -> Cue.note("down"));
-              timer.complete(ctx.schedule(Cue.note("cancelled"), SECOND));
-              filled.pass();
-              Cue taken =
-                  mailbox.receive(
-                      cue -> {
-                        looks.incrementAndGet();
-                        return cue.equals(Cue.note("wanted")) ? take(cue) : skip();
-                      });
-              journal.add("took " + taken);
-              for (Cue cue : mailbox) {
-                journal.add("" + cue);
-              }
-            });
+        system.spawn((mailbox, ctx) -> {
+          ctx.monitor(target, down -> Cue.note("down"));
+          timer.complete(ctx.schedule(Cue.note("cancelled"), SECOND));
+          filled.pass();
+          Cue taken =
+              mailbox.receive(cue -> {
+                looks.incrementAndGet();
+                return cue.equals(Cue.note("wanted")) ? take(cue) : skip();
+              });
+          journal.add("took " + taken);
+          for (Cue cue : mailbox) {
+            journal.add("" + cue);
+          }
+        });
     filled.awaitArrival();
     journal.clear();
     system.time().advance(SECOND);

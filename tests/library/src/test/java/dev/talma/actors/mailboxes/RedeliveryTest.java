@@ -1,13 +1,13 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
 import dev.talma.AskTimeoutException;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.Held;

@@ -1,7 +1,5 @@
 package dev.talma.actors.mailboxes;
 
-import dev.talma.actors.contract.ReceiveContract;
-import dev.talma.actors.contract.Cue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +8,8 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Overflow;
 import dev.talma.Selection;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.ReceiveContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +45,10 @@ class SelectiveReceiveTest extends ReceiveContract {
         (mailbox, _) ->
             journal.add(
                 "took "
-                    + mailbox.receive(
-                        line ->
-                            line instanceof Line.Text(String text) && text.startsWith("b")
-                                ? Selection.take(text)
-                                : Selection.skip())),
+                    + mailbox.receive(line ->
+                        line instanceof Line.Text(String text) && text.startsWith("b")
+                            ? Selection.take(text)
+                            : Selection.skip())),
         "a1",
         "b1",
         "b2");
@@ -75,11 +74,10 @@ class SelectiveReceiveTest extends ReceiveContract {
   void senderIsThatOfMessageTakenLast() {
     ActorRef<Cue> sender = start("sender");
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              mailbox.receive(is("wanted"));
-              journal.add("from " + ctx.sender().map(ActorRef::path).orElse("nobody"));
-            });
+        script((mailbox, ctx) -> {
+          mailbox.receive(is("wanted"));
+          journal.add("from " + ctx.sender().map(ActorRef::path).orElse("nobody"));
+        });
     tell(sender, _ -> reader.send(text("wanted")));
     journal.awaitLine("from /sender");
   }
@@ -90,12 +88,11 @@ class SelectiveReceiveTest extends ReceiveContract {
     ActorRef<Line> reader = system.spawn("reader", reader());
     Line.Ask[] outer = new Line.Ask[1];
     outer[0] =
-        new Line.Ask(
-            (mailbox, ctx) -> {
-              String first = mailbox.receive(is("first"));
-              String second = mailbox.receive(is("second"));
-              ctx.reply(outer[0], first + ", " + second);
-            });
+        new Line.Ask((mailbox, ctx) -> {
+          String first = mailbox.receive(is("first"));
+          String second = mailbox.receive(is("second"));
+          ctx.reply(outer[0], first + ", " + second);
+        });
     CompletableFuture<String> answer = reader.askAsync(outer[0], AGES);
     reader.send(text("second"));
     system.settle();
@@ -108,16 +105,14 @@ class SelectiveReceiveTest extends ReceiveContract {
   @Tag("R-4")
   void requestThatWasTakenCanBeAnsweredUntilNextReceive() {
     ActorRef<Line> reader =
-        script(
-            (mailbox, ctx) -> {
-              Line.Ask inner = mailbox.receive(SelectiveReceiveTest::isAsk);
-              ctx.reply(inner, "answered");
-              Line.Ask unanswered = mailbox.receive(SelectiveReceiveTest::isAsk);
-              Optional<String> _ = mailbox.receive(is("none"), Duration.ZERO);
-              assertThrows(
-                  IllegalStateException.class,
-                  () -> ctx.reply(unanswered, "after another receive"));
-            });
+        script((mailbox, ctx) -> {
+          Line.Ask inner = mailbox.receive(SelectiveReceiveTest::isAsk);
+          ctx.reply(inner, "answered");
+          Line.Ask unanswered = mailbox.receive(SelectiveReceiveTest::isAsk);
+          Optional<String> _ = mailbox.receive(is("none"), Duration.ZERO);
+          assertThrows(
+              IllegalStateException.class, () -> ctx.reply(unanswered, "after another receive"));
+        });
     assertEquals("answered", value(reader.askAsync(new Line.Ask((_, _) -> {}), AGES)));
     CompletableFuture<String> unanswered = reader.askAsync(new Line.Ask((_, _) -> {}), AGES);
     failure(dev.talma.NotAnsweredException.class, unanswered);
@@ -147,13 +142,12 @@ class SelectiveReceiveTest extends ReceiveContract {
           assertThrows(
               IllegalArgumentException.class,
               () ->
-                  mailbox.receive(
-                      line -> {
-                        if (line.equals(text("b"))) {
-                          throw new IllegalArgumentException("on purpose");
-                        }
-                        return Selection.<String>skip();
-                      }));
+                  mailbox.receive(line -> {
+                    if (line.equals(text("b"))) {
+                      throw new IllegalArgumentException("on purpose");
+                    }
+                    return Selection.<String>skip();
+                  }));
           journal.add("took " + mailbox.receive(is("b")));
         },
         "a",

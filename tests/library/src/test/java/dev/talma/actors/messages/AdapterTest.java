@@ -1,8 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,6 +17,9 @@ import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
@@ -225,11 +225,10 @@ class AdapterTest extends StyledContract {
     ActorRef<Cue> sender = start("sender");
     Gate gate = system.gate("full");
     actor.send(
-        Cue.act(
-            _ -> {
-              gate.pass();
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(_ -> {
+          gate.pass();
+          throw new IllegalStateException("on purpose");
+        }));
     gate.awaitArrival();
     actor.send(Cue.note("waits"));
     sender.send(Cue.act(_ -> adapter.send("1")));
@@ -336,11 +335,10 @@ class AdapterTest extends StyledContract {
                     ctx.adapt(
                         SystemEvent.DeadLettered.class,
                         _ ->
-                            Cue.act(
-                                _ -> {
-                                  journal.add("actor: told");
-                                  ended.send(Cue.note("causes another one"));
-                                }))));
+                            Cue.act(_ -> {
+                              journal.add("actor: told");
+                              ended.send(Cue.note("causes another one"));
+                            }))));
     system.settle();
     long before = system.counters().handled();
     ended.send(Cue.note("dead"));

@@ -1,14 +1,14 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.SystemContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.Handler;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.SystemContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
@@ -36,10 +36,9 @@ class AskedTest extends SystemContract {
     assertEquals("true", actor.ask(ASKED, AGES));
     assertEquals("true", value(actor.askAsync(ASKED, AGES)));
     Whisper.Question whisper =
-        Whisper.question(
-            (question, ctx) ->
-                BehaviourContext.of(ctx)
-                    .replySystem(question, "" + BehaviourContext.of(ctx).isReplyWanted()));
+        Whisper.question((question, ctx) ->
+            BehaviourContext.of(ctx)
+                .replySystem(question, "" + BehaviourContext.of(ctx).isReplyWanted()));
     assertEquals("true", SystemMessages.ask(actor, whisper, AGES));
   }
 
@@ -49,11 +48,10 @@ class AskedTest extends SystemContract {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<Boolean> after = new CompletableFuture<>();
     Cue.Question question =
-        Cue.question(
-            (asked, ctx) -> {
-              ctx.reply(asked, "answer");
-              after.complete(BehaviourContext.of(ctx).isReplyWanted());
-            });
+        Cue.question((asked, ctx) -> {
+          ctx.reply(asked, "answer");
+          after.complete(BehaviourContext.of(ctx).isReplyWanted());
+        });
     assertEquals("answer", actor.ask(question, AGES));
     assertEquals(true, value(after));
   }
@@ -92,15 +90,14 @@ class AskedTest extends SystemContract {
     ActorRef<Cue> actor = start("actor");
     boolean[] seen = new boolean[1];
     Cue.Question question =
-        Cue.question(
-            (asked, ctx) -> {
-              if (!seen[0]) {
-                seen[0] = true;
-                BehaviourContext.of(ctx).hold().redeliver();
-              } else {
-                ctx.reply(asked, "" + BehaviourContext.of(ctx).isReplyWanted());
-              }
-            });
+        Cue.question((asked, ctx) -> {
+          if (!seen[0]) {
+            seen[0] = true;
+            BehaviourContext.of(ctx).hold().redeliver();
+          } else {
+            ctx.reply(asked, "" + BehaviourContext.of(ctx).isReplyWanted());
+          }
+        });
     assertEquals("true", actor.ask(question, AGES));
   }
 
@@ -112,12 +109,11 @@ class AskedTest extends SystemContract {
     CompletableFuture<Boolean> tick = new CompletableFuture<>();
     CompletableFuture<Boolean> notice = new CompletableFuture<>();
     actor.ask( // the actor sets the timer and the monitor while it handles a request
-        Cue.question(
-            (question, ctx) -> {
-              ctx.schedule(tell(tick), Duration.ofSeconds(1));
-              ctx.monitor(watched, _ -> tell(notice));
-              ctx.reply(question, "set");
-            }),
+        Cue.question((question, ctx) -> {
+          ctx.schedule(tell(tick), Duration.ofSeconds(1));
+          ctx.monitor(watched, _ -> tell(notice));
+          ctx.reply(question, "set");
+        }),
         AGES);
     system.advance(Duration.ofSeconds(1));
     watched.stop();
@@ -132,20 +128,19 @@ class AskedTest extends SystemContract {
     ActorRef<Cue> actor =
         system.spawn(
             "actor",
-            style.actor(
-                () ->
-                    new Handler<Cue>() {
-                      @Override
-                      public void init(Context<Cue> ctx) {
-                        before.complete(BehaviourContext.of(ctx).isReplyWanted());
-                      }
+            style.actor(() ->
+                new Handler<Cue>() {
+                  @Override
+                  public void init(Context<Cue> ctx) {
+                    before.complete(BehaviourContext.of(ctx).isReplyWanted());
+                  }
 
-                      @Override
-                      public void handle(Cue cue, Context<Cue> ctx) {
-                        BehaviourContext.of(ctx).hold();
-                        journal.add("on hold, asked: " + BehaviourContext.of(ctx).isReplyWanted());
-                      }
-                    }));
+                  @Override
+                  public void handle(Cue cue, Context<Cue> ctx) {
+                    BehaviourContext.of(ctx).hold();
+                    journal.add("on hold, asked: " + BehaviourContext.of(ctx).isReplyWanted());
+                  }
+                }));
     assertEquals(false, value(before));
     actor.askAsync(ASKED, AGES);
     journal.await("on hold, asked: false");

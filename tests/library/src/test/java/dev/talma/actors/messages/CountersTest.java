@@ -1,8 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
@@ -10,6 +7,9 @@ import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
@@ -51,19 +51,18 @@ class CountersTest extends StyledContract {
         SplittableRandom fates = random.split();
         senders.add(
             Thread.ofVirtual()
-                .start(
-                    () -> {
-                      for (int n = 0; n < 250; n++) {
-                        for (ActorRef<Job> actor : actors) {
-                          try {
-                            actor.send(new Job(fates.nextInt(200)));
-                            accepted.incrementAndGet();
-                          } catch (MailboxFullException full) {
-                            rejected.incrementAndGet();
-                          }
-                        }
+                .start(() -> {
+                  for (int n = 0; n < 250; n++) {
+                    for (ActorRef<Job> actor : actors) {
+                      try {
+                        actor.send(new Job(fates.nextInt(200)));
+                        accepted.incrementAndGet();
+                      } catch (MailboxFullException full) {
+                        rejected.incrementAndGet();
                       }
-                    }));
+                    }
+                  }
+                }));
       }
       for (Thread sender : senders) {
         sender.join();

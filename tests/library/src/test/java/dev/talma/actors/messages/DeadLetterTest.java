@@ -1,13 +1,13 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.DeadLetter.Reason;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.Request;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +33,10 @@ class MessageOrderTest extends StyledContract {
     CountDownLatch all = new CountDownLatch(SENDERS * EACH);
     ActorRef<Numbered> receiver =
         system.spawn(
-            style.of(
-                (message, ctx) -> {
-                  arrived.add(message);
-                  all.countDown();
-                }));
+            style.of((message, ctx) -> {
+              arrived.add(message);
+              all.countDown();
+            }));
 
     for (int sender = 0; sender < SENDERS; sender++) {
       int id = sender;
@@ -97,13 +96,12 @@ class MessageOrderTest extends StyledContract {
     ActorRef<Cue> dying = start("dying");
     tell(watcher, ctx -> ctx.monitor(dying, _ -> Cue.note("down")));
     dying.send(
-        Cue.act(
-            ctx -> {
-              for (int i = 0; i < 100; i++) {
-                watcher.send(Cue.note("word " + i));
-              }
-              throw new IllegalStateException("dies");
-            }));
+        Cue.act(ctx -> {
+          for (int i = 0; i < 100; i++) {
+            watcher.send(Cue.note("word " + i));
+          }
+          throw new IllegalStateException("dies");
+        }));
     journal.awaitLine("watcher: down");
     List<String> words = new ArrayList<>();
     IntStream.range(0, 100).forEach(i -> words.add("watcher: word " + i));
@@ -118,13 +116,12 @@ class MessageOrderTest extends StyledContract {
     ActorRef<Cue> dying = start("dying");
     tell(linked, ctx -> ctx.link(dying));
     dying.send(
-        Cue.act(
-            ctx -> {
-              for (int i = 0; i < 100; i++) {
-                linked.send(Cue.note("word " + i));
-              }
-              throw new IllegalStateException("dies");
-            }));
+        Cue.act(ctx -> {
+          for (int i = 0; i < 100; i++) {
+            linked.send(Cue.note("word " + i));
+          }
+          throw new IllegalStateException("dies");
+        }));
     awaitEnd(linked);
     assertEquals(100, journal.of("linked: word").size());
   }
@@ -142,15 +139,14 @@ class MessageOrderTest extends StyledContract {
     List<Integer> wrong = new ArrayList<>();
     ActorRef<Plain> receiver =
         system.spawn(
-            style.of(
-                (message, ctx) -> {
-                  if (message.value <= 0) {
-                    wrong.add(message.value);
-                  }
-                  if (message.value == 50_000) {
-                    done.countDown();
-                  }
-                }));
+            style.of((message, ctx) -> {
+              if (message.value <= 0) {
+                wrong.add(message.value);
+              }
+              if (message.value == 50_000) {
+                done.countDown();
+              }
+            }));
     for (int i = 1; i <= 50_000; i++) {
       Plain message = new Plain();
       message.value = i;
@@ -172,27 +168,24 @@ class MessageOrderTest extends StyledContract {
     int[] count = {0}; // not volatile, and changed by each thread that runs the actor
     ActorRef<Count> counter =
         system.spawn(
-            style.of(
-                (message, ctx) -> {
-                  switch (message) {
-                    case Count.Add() -> count[0]++;
-                    case Count.Get get -> ctx.reply(get, count[0]);
-                  }
-                }));
+            style.of((message, ctx) -> {
+              switch (message) {
+                case Count.Add() -> count[0]++;
+                case Count.Get get -> ctx.reply(get, count[0]);
+              }
+            }));
     List<Thread> senders =
         IntStream.range(0, SENDERS)
-            .mapToObj(
-                _ ->
-                    Thread.ofVirtual()
-                        .start(
-                            () -> {
-                              for (int i = 0; i < EACH; i++) {
-                                counter.send(new Count.Add());
-                                if (i % 64 == 0) {
-                                  Thread.yield(); // so that the actor sometimes falls asleep
-                                }
-                              }
-                            }))
+            .mapToObj(_ ->
+                Thread.ofVirtual()
+                    .start(() -> {
+                      for (int i = 0; i < EACH; i++) {
+                        counter.send(new Count.Add());
+                        if (i % 64 == 0) {
+                          Thread.yield(); // so that the actor sometimes falls asleep
+                        }
+                      }
+                    }))
             .toList();
     for (Thread sender : senders) {
       assertTrue(sender.join(PATIENCE));

@@ -1,8 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,6 +8,9 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.SystemContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,6 +15,10 @@ import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.SystemContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.plumbing.BehaviourContext;
@@ -69,14 +69,13 @@ class SystemAskTest extends SystemContract {
     ActorRef<Cue> actor = startHeeding("actor");
     CompletableFuture<IllegalStateException> twice = new CompletableFuture<>();
     Whisper.Question question =
-        Whisper.question(
-            (asked, ctx) -> {
-              BehaviourContext.of(ctx).replySystem(asked, "first");
-              twice.complete(
-                  assertThrows(
-                      IllegalStateException.class,
-                      () -> BehaviourContext.of(ctx).replySystem(asked, "second")));
-            });
+        Whisper.question((asked, ctx) -> {
+          BehaviourContext.of(ctx).replySystem(asked, "first");
+          twice.complete(
+              assertThrows(
+                  IllegalStateException.class,
+                  () -> BehaviourContext.of(ctx).replySystem(asked, "second")));
+        });
     assertEquals("first", SystemMessages.ask(actor, question, AGES));
     assertSays(value(twice), "contract:/actor", "already");
     IllegalStateException later =
@@ -160,10 +159,9 @@ class SystemAskTest extends SystemContract {
             () ->
                 SystemMessages.ask(
                     crashes,
-                    Whisper.question(
-                        (_, _) -> {
-                          throw cause;
-                        }),
+                    Whisper.question((_, _) -> {
+                      throw cause;
+                    }),
                     AGES));
     assertEquals(ExitReason.crashed(cause), crashed.reason());
   }
@@ -212,14 +210,13 @@ class SystemAskTest extends SystemContract {
     var outer =
         SystemMessages.askAsync(
             actor,
-            Whisper.question(
-                (_, ctx) -> {
-                  left.complete(ctx.timeLeft());
-                  asked.complete(
-                      SystemMessages.askAsync(
-                          inner, Whisper.echo("late"), ctx.timeLeft().orElseThrow()));
-                  waits.pass();
-                }),
+            Whisper.question((_, ctx) -> {
+              left.complete(ctx.timeLeft());
+              asked.complete(
+                  SystemMessages.askAsync(
+                      inner, Whisper.echo("late"), ctx.timeLeft().orElseThrow()));
+              waits.pass();
+            }),
             Duration.ofSeconds(7));
     assertEquals(Optional.of(Duration.ofSeconds(7)), value(left));
     CompletableFuture<String> within = value(asked);
@@ -236,10 +233,9 @@ class SystemAskTest extends SystemContract {
     ActorRef<Cue> outer = start("outer");
     ActorRef<Cue> inner = startHeeding("inner");
     Whisper.Question timeLeft =
-        Whisper.question(
-            (question, ctx) ->
-                BehaviourContext.of(ctx)
-                    .replySystem(question, ctx.timeLeft().orElseThrow().toString()));
+        Whisper.question((question, ctx) ->
+            BehaviourContext.of(ctx)
+                .replySystem(question, ctx.timeLeft().orElseThrow().toString()));
     Cue.Question question =
         Cue.question((asked, ctx) -> ctx.reply(asked, SystemMessages.ask(inner, timeLeft, AGES)));
     assertEquals(AGES.toString(), outer.ask(question, Duration.ofSeconds(7)));
@@ -260,16 +256,14 @@ class SystemAskTest extends SystemContract {
     String answer =
         SystemMessages.ask(
             actor,
-            Whisper.question(
-                (question, ctx) -> {
-                  asOther.complete(
-                      assertThrows(
-                          IllegalArgumentException.class, () -> ctx.forward(Cue.echo("x"), other)));
-                  itself.complete(
-                      assertThrows(
-                          IllegalArgumentException.class, () -> ctx.forward(question, other)));
-                  BehaviourContext.of(ctx).replySystem(question, "still open");
-                }),
+            Whisper.question((question, ctx) -> {
+              asOther.complete(
+                  assertThrows(
+                      IllegalArgumentException.class, () -> ctx.forward(Cue.echo("x"), other)));
+              itself.complete(
+                  assertThrows(IllegalArgumentException.class, () -> ctx.forward(question, other)));
+              BehaviourContext.of(ctx).replySystem(question, "still open");
+            }),
             AGES);
     assertEquals("still open", answer);
     assertSays(value(asOther), "Cue$Question", "Whisper$Question", "contract:/actor");
@@ -307,25 +301,23 @@ class SystemAskTest extends SystemContract {
     ActorRef<Both> actor =
         system.spawn(
             "actor",
-            style.<Both>of(
-                (message, ctx) -> {
-                  switch (message) {
-                    case Both.Ask ask -> ctx.reply(ask, "by the actor");
-                    case Both.Tell _ -> {
-                      journal.add("told");
-                      BehaviourContext.of(ctx)
-                          .onSystemMessage(
-                              system -> {
-                                if (system instanceof Both.Ask ask) {
-                                  ctx.deferReply(ask).reply("by the behaviour");
-                                } else {
-                                  journal.add("system");
-                                }
-                                return true;
-                              });
-                    }
-                  }
-                }));
+            style.<Both>of((message, ctx) -> {
+              switch (message) {
+                case Both.Ask ask -> ctx.reply(ask, "by the actor");
+                case Both.Tell _ -> {
+                  journal.add("told");
+                  BehaviourContext.of(ctx)
+                      .onSystemMessage(system -> {
+                        if (system instanceof Both.Ask ask) {
+                          ctx.deferReply(ask).reply("by the behaviour");
+                        } else {
+                          journal.add("system");
+                        }
+                        return true;
+                      });
+                }
+              }
+            }));
     actor.send(new Both.Tell());
     SystemMessages.send(actor, new Both.Tell());
     assertEquals("by the actor", actor.ask(new Both.Ask(), AGES));

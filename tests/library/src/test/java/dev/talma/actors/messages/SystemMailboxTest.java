@@ -1,9 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.MailboxContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,6 +7,10 @@ import dev.talma.ActorRef;
 import dev.talma.AskTimeoutException;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.MailboxContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.SystemMessages;
@@ -136,15 +136,14 @@ class SystemMailboxTest extends MailboxContract {
     boolean[] seen = new boolean[1];
     SystemMessages.send(
         actor,
-        Whisper.act(
-            ctx -> {
-              if (!seen[0]) {
-                seen[0] = true;
-                BehaviourContext.of(ctx).hold().redeliver();
-              } else {
-                journal.add("actor: again");
-              }
-            }));
+        Whisper.act(ctx -> {
+          if (!seen[0]) {
+            seen[0] = true;
+            BehaviourContext.of(ctx).hold().redeliver();
+          } else {
+            journal.add("actor: again");
+          }
+        }));
     journal.awaitLine("actor: again");
     Gate gate = fill(actor, 1);
     assertThrows(MailboxFullException.class, () -> SystemMessages.send(actor, noted));

@@ -1,10 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.SystemContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -13,6 +8,11 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.SystemContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.DeadLetter.Reason;
@@ -70,12 +70,11 @@ class SystemMessageTest extends SystemContract {
     Gate gate = system.gate("in the middle");
     journal.clear();
     actor.send(
-        Cue.act(
-            _ -> {
-              journal.add("begins");
-              gate.pass();
-              journal.add("ends");
-            }));
+        Cue.act(_ -> {
+          journal.add("begins");
+          gate.pass();
+          journal.add("ends");
+        }));
     gate.awaitArrival();
     SystemMessages.send(actor, noted("system"));
     assertEquals(1, actor.waiting());
@@ -96,10 +95,9 @@ class SystemMessageTest extends SystemContract {
     assertEquals(Optional.of(sender), value(sent));
     assertEquals(Optional.empty(), value(nobody));
     Whisper.Question who =
-        Whisper.question(
-            (question, ctx) ->
-                BehaviourContext.of(ctx)
-                    .replySystem(question, ctx.sender().map(ActorRef::path).orElse("nobody")));
+        Whisper.question((question, ctx) ->
+            BehaviourContext.of(ctx)
+                .replySystem(question, ctx.sender().map(ActorRef::path).orElse("nobody")));
     assertEquals("/sender", in(sender, _ -> SystemMessages.ask(actor, who, AGES)));
   }
 
@@ -169,14 +167,13 @@ class SystemMessageTest extends SystemContract {
           });
 
   private Whisper shelved(String text) {
-    return Whisper.act(
-        ctx -> {
-          if (holding.get()) {
-            shelf.add(BehaviourContext.of(ctx).hold());
-          } else {
-            journal.add(ctx.self().name() + ": " + text);
-          }
-        });
+    return Whisper.act(ctx -> {
+      if (holding.get()) {
+        shelf.add(BehaviourContext.of(ctx).hold());
+      } else {
+        journal.add(ctx.self().name() + ": " + text);
+      }
+    });
   }
 
   @Test
@@ -186,14 +183,13 @@ class SystemMessageTest extends SystemContract {
     ActorRef<Cue> asker = start("asker");
     SystemMessages.send(actor, shelved("a"));
     Whisper.Question question =
-        Whisper.question(
-            (asked, ctx) -> {
-              if (holding.get()) {
-                shelf.add(BehaviourContext.of(ctx).hold());
-              } else {
-                BehaviourContext.of(ctx).replySystem(asked, ctx.sender().orElseThrow().name());
-              }
-            });
+        Whisper.question((asked, ctx) -> {
+          if (holding.get()) {
+            shelf.add(BehaviourContext.of(ctx).hold());
+          } else {
+            BehaviourContext.of(ctx).replySystem(asked, ctx.sender().orElseThrow().name());
+          }
+        });
     var answer = in(asker, _ -> SystemMessages.askAsync(actor, question, AGES));
     settled(actor);
     system.settle();
@@ -219,15 +215,14 @@ class SystemMessageTest extends SystemContract {
         actor,
         ctx ->
             BehaviourContext.of(ctx)
-                .onSystemMessage(
-                    _ -> {
-                      if (holding.get()) {
-                        shelf.add(BehaviourContext.of(ctx).hold());
-                        return false;
-                      }
-                      journal.add("understood");
-                      return true;
-                    }));
+                .onSystemMessage(_ -> {
+                  if (holding.get()) {
+                    shelf.add(BehaviourContext.of(ctx).hold());
+                    return false;
+                  }
+                  journal.add("understood");
+                  return true;
+                }));
     SystemMessages.send(actor, noted("a"));
     settled(actor);
     assertEquals(0, system.counters().deadLettersTotal());
@@ -259,10 +254,9 @@ class SystemMessageTest extends SystemContract {
     ActorRef<Cue> actor = startHeeding("actor");
     var notice = witness(actor);
     Whisper bad =
-        Whisper.act(
-            _ -> {
-              throw new IllegalStateException("on purpose");
-            });
+        Whisper.act(_ -> {
+          throw new IllegalStateException("on purpose");
+        });
     SystemMessages.send(actor, bad);
     assertEquals("down actor crashed on purpose", News.of(value(notice)));
     assertEquals(List.of(bad), deadLetters(Reason.CRASHED));
@@ -290,11 +284,10 @@ class SystemMessageTest extends SystemContract {
     settled(actor);
     Gate gate = hold(actor);
     Whisper crash =
-        Whisper.act(
-            _ -> {
-              holding.set(false);
-              throw new IllegalStateException("on purpose");
-            });
+        Whisper.act(_ -> {
+          holding.set(false);
+          throw new IllegalStateException("on purpose");
+        });
     SystemMessages.send(actor, crash);
     SystemMessages.send(actor, noted("actor: waits"));
     gate.open();

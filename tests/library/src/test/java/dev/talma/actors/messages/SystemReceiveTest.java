@@ -1,8 +1,5 @@
 package dev.talma.actors.messages;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.ReceiveContract;
-import dev.talma.actors.contract.Cue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -15,6 +12,9 @@ import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.ReceiveContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
@@ -47,11 +47,10 @@ class SystemReceiveTest extends ReceiveContract {
             });
     Gate gate = system.gate("all waits");
     reader.send(
-        new Line.Turn(
-            (mailbox, ctx) -> {
-              gate.pass();
-              deed.in(mailbox, ctx);
-            }));
+        new Line.Turn((mailbox, ctx) -> {
+          gate.pass();
+          deed.in(mailbox, ctx);
+        }));
     gate.awaitArrival();
     waiting.accept(reader);
     gate.open();
@@ -124,12 +123,11 @@ class SystemReceiveTest extends ReceiveContract {
     ActorRef<Cue> asker = start("asker");
     Line.Ask[] asked = new Line.Ask[1];
     asked[0] =
-        new Line.Ask(
-            (mailbox, ctx) -> {
-              journal.add("took " + mailbox.receive(is("b")));
-              journal.add("from " + ctx.sender().isPresent());
-              ctx.reply(asked[0], "in the end");
-            });
+        new Line.Ask((mailbox, ctx) -> {
+          journal.add("took " + mailbox.receive(is("b")));
+          journal.add("from " + ctx.sender().isPresent());
+          ctx.reply(asked[0], "in the end");
+        });
     var answer = in(asker, _ -> reader.askAsync(asked[0], AGES));
     assertThrows(
         NotAnsweredException.class,
@@ -138,11 +136,10 @@ class SystemReceiveTest extends ReceiveContract {
     CompletableFuture<Boolean> isAsked = new CompletableFuture<>();
     SystemMessages.send(
         reader,
-        Whisper.act(
-            ctx -> {
-              sender.complete(ctx.sender());
-              isAsked.complete(BehaviourContext.of(ctx).isReplyWanted());
-            }));
+        Whisper.act(ctx -> {
+          sender.complete(ctx.sender());
+          isAsked.complete(BehaviourContext.of(ctx).isReplyWanted());
+        }));
     assertEquals(Optional.empty(), value(sender));
     assertEquals(false, value(isAsked));
     reader.send(text("b"));
@@ -161,16 +158,15 @@ class SystemReceiveTest extends ReceiveContract {
           r.send(text("a"));
           SystemMessages.askAsync(
                   r,
-                  Whisper.question(
-                      (question, ctx) -> {
-                        if (shelf.isEmpty()) {
-                          shelf.add(BehaviourContext.of(ctx).hold());
-                          journal.add("on hold");
-                        } else {
-                          journal.add("again");
-                          BehaviourContext.of(ctx).replySystem(question, "answer");
-                        }
-                      }),
+                  Whisper.question((question, ctx) -> {
+                    if (shelf.isEmpty()) {
+                      shelf.add(BehaviourContext.of(ctx).hold());
+                      journal.add("on hold");
+                    } else {
+                      journal.add("again");
+                      BehaviourContext.of(ctx).replySystem(question, "answer");
+                    }
+                  }),
                   AGES)
               .thenAccept(answer::complete);
           r.send(text("c"));
@@ -233,10 +229,9 @@ class SystemReceiveTest extends ReceiveContract {
     reader.send(script);
     reader.send(text("a"));
     Whisper.Question bad =
-        Whisper.question(
-            (_, _) -> {
-              throw new IllegalStateException("on purpose");
-            });
+        Whisper.question((_, _) -> {
+          throw new IllegalStateException("on purpose");
+        });
     TargetStoppedException failed =
         assertThrows(TargetStoppedException.class, () -> SystemMessages.ask(reader, bad, AGES));
     assertSays(failed, "on purpose");
@@ -273,14 +268,13 @@ class SystemReceiveTest extends ReceiveContract {
     var answer =
         SystemMessages.askAsync(
             reader,
-            Whisper.question(
-                (_, _) -> {
-                  try {
-                    gate.pass();
-                  } catch (InterruptedException swallowed) {
-                    journal.add("interrupted");
-                  }
-                }),
+            Whisper.question((_, _) -> {
+              try {
+                gate.pass();
+              } catch (InterruptedException swallowed) {
+                journal.add("interrupted");
+              }
+            }),
             AGES);
     gate.awaitArrival();
     reader.kill();
@@ -345,16 +339,15 @@ class SystemReceiveTest extends ReceiveContract {
             "reader",
             (mailbox, ctx) -> {
               BehaviourContext.of(ctx)
-                  .onSystemMessage(
-                      _ -> {
-                        for (Supplier<Object> use : uses(mailbox)) {
-                          IllegalStateException refused =
-                              assertThrows(IllegalStateException.class, use::get);
-                          assertSays(refused, "contract:/reader", "a handler of system messages");
-                        }
-                        journal.add("refused");
-                        return true;
-                      });
+                  .onSystemMessage(_ -> {
+                    for (Supplier<Object> use : uses(mailbox)) {
+                      IllegalStateException refused =
+                          assertThrows(IllegalStateException.class, use::get);
+                      assertSays(refused, "contract:/reader", "a handler of system messages");
+                    }
+                    journal.add("refused");
+                    return true;
+                  });
               reader().run(mailbox, ctx);
             });
     reader.send(text("a"));

@@ -1,11 +1,5 @@
 package dev.talma.actors.names;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Journal;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -18,6 +12,12 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemClosedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Journal;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
@@ -126,16 +126,15 @@ class ActorTypeTest extends StyledContract {
         CompletableFuture<ActorRef<Cue>> ref = new CompletableFuture<>();
         got.add(ref);
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  together.countDown();
-                  try {
-                    together.await();
-                    ref.complete(system.actor(cart, name));
-                  } catch (InterruptedException | RuntimeException e) {
-                    ref.completeExceptionally(e);
-                  }
-                });
+            .start(() -> {
+              together.countDown();
+              try {
+                together.await();
+                ref.complete(system.actor(cart, name));
+              } catch (InterruptedException | RuntimeException e) {
+                ref.completeExceptionally(e);
+              }
+            });
       }
       assertEquals(1, got.stream().map(Contract::value).distinct().count());
       settled(value(got.getFirst()));
@@ -167,11 +166,10 @@ class ActorTypeTest extends StyledContract {
             "room",
             Cue.class,
             () ->
-                style.of(
-                    (cue, ctx) -> {
-                      new Puppet("room", journal).handle(cue, ctx);
-                      ctx.stopNow();
-                    }));
+                style.of((cue, ctx) -> {
+                  new Puppet("room", journal).handle(cue, ctx);
+                  ctx.stopNow();
+                }));
     List<CompletableFuture<String>> guests = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       guests.add(system.actor(room, "7").askAsync(Cue.echo("welcome"), AGES));
@@ -204,13 +202,12 @@ class ActorTypeTest extends StyledContract {
     ActorType<Cue> cart = type("cart");
     AtomicBoolean sent = new AtomicBoolean();
     var stops =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!sent.get()) {
-                system.actor(cart, "7").stop();
-                Thread.yield();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!sent.get()) {
+            system.actor(cart, "7").stop();
+            Thread.yield();
+          }
+        });
     List<Integer> expected = IntStream.range(0, 20_000).boxed().toList();
     for (Integer i : expected) {
       system.actor(cart, "7").send(Cue.act(_ -> seen.add(i)));
@@ -255,10 +252,9 @@ class ActorTypeTest extends StyledContract {
             () -> style.of((cue, ctx) -> new Puppet("cart", journal).handle(cue, ctx)));
     for (int i = 0; i < 300; i++) {
       Cue.Question crash =
-          Cue.question(
-              (_, _) -> {
-                throw new IllegalStateException("on purpose");
-              });
+          Cue.question((_, _) -> {
+            throw new IllegalStateException("on purpose");
+          });
       ActorRef<Cue> first = system.actor(cart, "7");
       assertThrows(TargetStoppedException.class, () -> first.ask(crash));
       assertFalse(first.isAlive());

@@ -54,11 +54,10 @@ class FailedStartsTest {
 
   private Actor<Get> customer() {
     if (style.equals("handler")) {
-      return Actor.handler(
-          () -> {
-            load();
-            return (get, ctx) -> ctx.reply(get, load());
-          });
+      return Actor.handler(() -> {
+        load();
+        return (get, ctx) -> ctx.reply(get, load());
+      });
     }
     return (mailbox, ctx) -> {
       load();

@@ -1,12 +1,12 @@
 package dev.talma.actors.names;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -49,10 +49,9 @@ class IdleEndOfParentTest extends StyledContract {
   @Test
   @Tag("N-11")
   void exitOfLinkedChildArrives() {
-    assertEachParentGetsNotice(
-        ctx -> {
-          ctx.trapExits(_ -> notice);
-          ctx.<Cue>spawnLinked((_, _) -> {});
-        });
+    assertEachParentGetsNotice(ctx -> {
+      ctx.trapExits(_ -> notice);
+      ctx.<Cue>spawnLinked((_, _) -> {});
+    });
   }
 }

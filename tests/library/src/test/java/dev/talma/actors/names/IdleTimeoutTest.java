@@ -1,9 +1,5 @@
 package dev.talma.actors.names;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +12,10 @@ import dev.talma.Mailbox;
 import dev.talma.ReplyTo;
 import dev.talma.Selection;
 import dev.talma.Stash;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,13 +166,12 @@ class IdleTimeoutTest extends StyledContract {
     ActorRef<Cue> ref = cart();
     AtomicReference<Stash<Cue>> stash = new AtomicReference<>();
     ref.send(
-        Cue.act(
-            ctx -> {
-              if (stash.get() == null) {
-                stash.set(Stash.of(ctx, 1));
-                stash.get().stash();
-              }
-            }));
+        Cue.act(ctx -> {
+          if (stash.get() == null) {
+            stash.set(Stash.of(ctx, 1));
+            stash.get().stash();
+          }
+        }));
     assertStays(ref);
     tell(ref, _ -> stash.get().unstashAll());
     assertEnds(ref);

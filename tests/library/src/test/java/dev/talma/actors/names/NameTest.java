@@ -1,9 +1,5 @@
 package dev.talma.actors.names;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +10,10 @@ import dev.talma.ActorRef;
 import dev.talma.ActorScope;
 import dev.talma.ActorType;
 import dev.talma.NameTakenException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -163,16 +163,15 @@ class NameTest extends StyledContract {
       CompletableFuture<Void> done = new CompletableFuture<>();
       all.add(done);
       Thread.ofVirtual()
-          .start(
-              () -> {
-                try {
-                  go.join();
-                  work.run();
-                  done.complete(null);
-                } catch (Throwable t) {
-                  done.completeExceptionally(t);
-                }
-              });
+          .start(() -> {
+            try {
+              go.join();
+              work.run();
+              done.complete(null);
+            } catch (Throwable t) {
+              done.completeExceptionally(t);
+            }
+          });
     }
     go.complete("go");
     all.forEach(Contract::value);

@@ -1,11 +1,5 @@
 package dev.talma.actors.names;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.SystemContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -16,6 +10,12 @@ import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.SystemContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
@@ -320,11 +320,10 @@ class ViaTest extends SystemContract {
     assertThrows(IllegalStateException.class, () -> system.subscribe(SystemEvent.class, listening));
     String answer =
         actor.ask(
-            Cue.question(
-                (question, ctx) -> {
-                  assertThrows(IllegalStateException.class, () -> ctx.forward(who(), broken));
-                  ctx.reply(question, "instead");
-                }),
+            Cue.question((question, ctx) -> {
+              assertThrows(IllegalStateException.class, () -> ctx.forward(who(), broken));
+              ctx.reply(question, "instead");
+            }),
             AGES);
     assertEquals("instead", answer);
     assertEquals("contract:via broken", broken.toString());

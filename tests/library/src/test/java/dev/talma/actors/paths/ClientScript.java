@@ -61,14 +61,13 @@ final class ClientScript {
 
   /// Asks, and also observes whether the actor that got the request ends within this step.
   ClientScript askAndSeeEnd(String word) {
-    return act(
-        cell -> {
-          ActorRef<Word> actor = cell.actor();
-          Bag _ = actor.ask(Word.ask("read")); // so that the actor runs
-          CompletableFuture<ExitReason> end = actor.onExit();
-          cell.observe(actor.askAsync(Word.ask(word)));
-          cell.observeAtRest(() -> end.isDone() ? end : "alive");
-        });
+    return act(cell -> {
+      ActorRef<Word> actor = cell.actor();
+      Bag _ = actor.ask(Word.ask("read")); // so that the actor runs
+      CompletableFuture<ExitReason> end = actor.onExit();
+      cell.observe(actor.askAsync(Word.ask(word)));
+      cell.observeAtRest(() -> end.isDone() ? end : "alive");
+    });
   }
 
   /// Lets the actor start, whatever becomes of that start.
@@ -77,9 +76,8 @@ final class ClientScript {
   }
 
   ClientScript send(String... words) {
-    return act(
-        cell ->
-            Stream.of(words).forEach(it -> cell.path.style().send(cell.actor(), Word.tell(it))));
+    return act(cell ->
+        Stream.of(words).forEach(it -> cell.path.style().send(cell.actor(), Word.tell(it))));
   }
 
   ClientScript stop() {

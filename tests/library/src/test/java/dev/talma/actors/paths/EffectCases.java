@@ -116,11 +116,10 @@ final class EffectCases {
     Schedule eachMinute = Cron.of("* * * * *", ZoneOffset.UTC);
     Consumer<ClientScript> countEvents =
         client ->
-            client.see(
-                cell ->
-                    cell.system()
-                        .events(cell.type(), Word.Tell.class, cell.nameOf(PathCell.FIRST), 0, 10)
-                        .size());
+            client.see(cell ->
+                cell.system()
+                    .events(cell.type(), Word.Tell.class, cell.nameOf(PathCell.FIRST), 0, 10)
+                    .size());
     return List.of(
         reminder("ctx.remind", remind),
         reminder("ctx.remindEvery", actor -> actor.ctx.remindEvery("key", PERIOD, tell("due"))),
@@ -153,10 +152,8 @@ final class EffectCases {
             .shownBy(countEvents, "0", "1")
             .lostAfterThrow(ROLLBACK),
         data("a change of ctx.rows", actor -> actor.ctx.rows(ROWS).put("key", "row"))
-            .both(
-                it ->
-                    it.on(
-                        "read", actor -> actor.reply(actor.ctx.rows(ROWS).get("key").isPresent())))
+            .both(it ->
+                it.on("read", actor -> actor.reply(actor.ctx.rows(ROWS).get("key").isPresent())))
             .shownBy(ClientScript::read, "[true]", "[false]")
             .lostAfterThrow(ROLLBACK),
         data("a change of ctx.journal", actor -> actor.ctx.journal().append("entry", "{}"))

@@ -51,13 +51,11 @@ final class FailureCases {
             .but(ROLLBACK, "TargetStopped(No)"),
         new PathCase("a failure keeps its class")
             .on("no", reject)
-            .client(
-                client ->
-                    client.see(
-                        cell ->
-                            cell.actor()
-                                .askAsync(ask("no"))
-                                .handle((_, failure) -> failure.getCause() instanceof NoFunds)))
+            .client(client ->
+                client.see(cell ->
+                    cell.actor()
+                        .askAsync(ask("no"))
+                        .handle((_, failure) -> failure.getCause() instanceof NoFunds)))
             .sees("true"),
         new PathCase("a repeated failure keeps its class")
             .only(ExecutionPath::isDurable)

@@ -32,12 +32,11 @@ final class Lockstep {
   static void run(List<PathCell> cells, Supplier<CallRecorder.Calls> newCalls) {
     cells.stream()
         .collect(Collectors.groupingBy(cell -> cell.path.place().topology))
-        .forEach(
-            (topology, some) -> {
-              try (var systems = new PathSystems(topology, some, newCalls)) {
-                new Lockstep(systems, some).runAll();
-              }
-            });
+        .forEach((topology, some) -> {
+          try (var systems = new PathSystems(topology, some, newCalls)) {
+            new Lockstep(systems, some).runAll();
+          }
+        });
   }
 
   private void runAll() {
@@ -75,11 +74,10 @@ final class Lockstep {
   private void runSteps(List<PathCell> cells) {
     inStep.addAll(cells);
     for (PathCell cell : cells) {
-      Thread.startVirtualThread(
-          () -> {
-            cell.runNextStep();
-            inStep.remove(cell);
-          });
+      Thread.startVirtualThread(() -> {
+        cell.runNextStep();
+        inStep.remove(cell);
+      });
     }
     Await.until("each client has made its step", PathSystems.PATIENCE, inStep::isEmpty);
   }

@@ -96,10 +96,9 @@ class PathDeclarationsTest {
   void eachIntendedDifferenceIsInACase() {
     Set<Deviation> used =
         cases.stream()
-            .flatMap(
-                it ->
-                    it.variants.stream()
-                        .filter(variant -> it.paths().stream().anyMatch(variant.paths())))
+            .flatMap(it ->
+                it.variants.stream()
+                    .filter(variant -> it.paths().stream().anyMatch(variant.paths())))
             .map(PathCase.Variant::reason)
             .collect(Collectors.toSet());
     assertEquals(

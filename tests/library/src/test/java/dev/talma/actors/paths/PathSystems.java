@@ -203,10 +203,9 @@ final class PathSystems implements AutoCloseable {
   private static Stream<String> busyPaths(ActorSnapshot actor) {
     return Stream.concat(
         Stream.of(actor.path())
-            .filter(
-                _ ->
-                    actor.state() != ActorSnapshot.State.IDLE
-                        && actor.state() != ActorSnapshot.State.RESTARTING),
+            .filter(_ ->
+                actor.state() != ActorSnapshot.State.IDLE
+                    && actor.state() != ActorSnapshot.State.RESTARTING),
         actor.children().stream().flatMap(PathSystems::busyPaths));
   }
 

@@ -102,13 +102,12 @@ final class PathVerdicts {
   /// {@return each wrong result with its case, its paths and a command; empty if all are right}
   String report() {
     return findings.entrySet().stream()
-        .map(
-            finding ->
-                "%s%n  on %s%n  repeat it with: %s"
-                    .formatted(
-                        finding.getKey(),
-                        finding.getValue().stream().map(cell -> cell.path).toList(),
-                        finding.getValue().getFirst().command()))
+        .map(finding ->
+            "%s%n  on %s%n  repeat it with: %s"
+                .formatted(
+                    finding.getKey(),
+                    finding.getValue().stream().map(cell -> cell.path).toList(),
+                    finding.getValue().getFirst().command()))
         .collect(Collectors.joining("\n"));
   }
 }

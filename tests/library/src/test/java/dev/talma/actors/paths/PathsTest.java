@@ -59,11 +59,10 @@ class PathsTest {
     List<PathCell> selected =
         PathCase.all().stream()
             .filter(pathCase -> pathCase.id().contains(chosen[0]))
-            .flatMap(
-                pathCase ->
-                    pathCase.paths().stream()
-                        .filter(path -> path.toString().contains(chosen[1]))
-                        .map(path -> new PathCell(pathCase, path, Set.of())))
+            .flatMap(pathCase ->
+                pathCase.paths().stream()
+                    .filter(path -> path.toString().contains(chosen[1]))
+                    .map(path -> new PathCell(pathCase, path, Set.of())))
             .toList();
     assertFalse(selected.isEmpty(), PROPERTY + " selects no cell");
     List<PathCell> cells = selected.stream().filter(cell -> cell.path.is(places)).toList();

@@ -203,13 +203,8 @@ final class ReplyCases {
                   actor.add("open");
                   actor.cell.stash.unstashAll();
                 })
-            .client(
-                client ->
-                    client
-                        .ask("job", _ -> Bag.of("1"))
-                        .ask("job", _ -> Bag.of("2"))
-                        .ask("open")
-                        .read())
+            .client(client ->
+                client.ask("job", _ -> Bag.of("1")).ask("job", _ -> Bag.of("2")).ask("open").read())
             .sees("ok ok ok [open, [1], [2]]")
             .but(NOT_STORED, "TargetStopped TargetStopped ok [open]"));
   }

@@ -19,11 +19,10 @@ final class StartCases {
     return List.of(
         new PathCase("the initial state is random")
             .start(actor -> actor.add(UUID.randomUUID()))
-            .client(
-                client ->
-                    client
-                        .act(cell -> cell.lastRead = cell.actor().ask(ask("read")))
-                        .see(cell -> cell.actor().ask(ask("read")).equals(cell.lastRead)))
+            .client(client ->
+                client
+                    .act(cell -> cell.lastRead = cell.actor().ask(ask("read")))
+                    .see(cell -> cell.actor().ask(ask("read")).equals(cell.lastRead)))
             .sees("true"),
         new PathCase("the first start throws")
             .withLateReply()
@@ -51,13 +50,12 @@ final class StartCases {
             .withEachKind()
             .only(path -> path.startsAgain() && !path.is(MACHINE))
             .supervised(Restart.always())
-            .start(
-                actor -> {
-                  actor.ctx.onRestore(
-                      Bag.class,
-                      (Bag state) -> actor.cell.hasFailed.get() ? state : state.plus("half"));
-                  failOnceWithSavedState(actor);
-                })
+            .start(actor -> {
+              actor.ctx.onRestore(
+                  Bag.class,
+                  (Bag state) -> actor.cell.hasFailed.get() ? state : state.plus("half"));
+              failOnceWithSavedState(actor);
+            })
             .client(client -> client.ask("a").wake().read())
             .sees("ok [a]"),
         failingForAWhile("restarts").supervised(Restart.always()),
@@ -114,22 +112,20 @@ final class StartCases {
   /// The actor moves again while it waits for its restart.
   private static PathCase failingForAWhile(String supervision) {
     return new PathCase("each start throws for a while, and the actor " + supervision)
-        .start(
-            actor -> {
-              if (actor.cell.isSettingMissing) {
-                throw new PathCase.No();
-              }
-            })
-        .client(
-            client ->
-                client
-                    .ask("a")
-                    .act(cell -> cell.isSettingMissing = true)
-                    .wake()
-                    .wake()
-                    .act(cell -> cell.isSettingMissing = false)
-                    .waitAMinute()
-                    .read())
+        .start(actor -> {
+          if (actor.cell.isSettingMissing) {
+            throw new PathCase.No();
+          }
+        })
+        .client(client ->
+            client
+                .ask("a")
+                .act(cell -> cell.isSettingMissing = true)
+                .wake()
+                .wake()
+                .act(cell -> cell.isSettingMissing = false)
+                .waitAMinute()
+                .read())
         .sees("ok [a]");
   }
 

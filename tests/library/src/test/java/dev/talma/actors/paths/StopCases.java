@@ -112,23 +112,21 @@ final class StopCases {
     return List.of(
         new PathCase("the clean-up flushes a batch")
             .withEachKind()
-            .cleanUp(
-                actor -> {
-                  actor.state.items().forEach(item -> actor.peer().send(tell(item)));
-                  actor.state = actor.state.cleared();
-                })
+            .cleanUp(actor -> {
+              actor.state.items().forEach(item -> actor.peer().send(tell(item)));
+              actor.state = actor.state.cleared();
+            })
             .client(client -> client.ask("a").ask("b").stop())
             .sees("ok ok peer:a peer:b"),
         new PathCase("the clean-up throws in the middle of its flush")
             .only(ExecutionPath::isDurable)
-            .cleanUp(
-                actor -> {
-                  for (String item : actor.state.items()) {
-                    actor.peer().send(tell(item));
-                    actor.failOnce();
-                  }
-                  actor.state = Bag.of();
-                })
+            .cleanUp(actor -> {
+              for (String item : actor.state.items()) {
+                actor.peer().send(tell(item));
+                actor.failOnce();
+              }
+              actor.state = Bag.of();
+            })
             .client(client -> client.send("a", "b").stop().wake().stop())
             .sees("peer:a peer:b"),
         new PathCase("the clean-up changes the state in place, and throws")

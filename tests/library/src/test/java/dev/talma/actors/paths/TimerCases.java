@@ -132,9 +132,8 @@ final class TimerCases {
         new PathCase("a later deadline replaces an earlier one")
             .on("hold", actor -> actor.setDeadline("free", SOON))
             .on("extend", actor -> actor.setDeadline("free", LATER))
-            .client(
-                client ->
-                    client.ask("hold").ask("extend").waitAMinute().read().waitAMinute().read())
+            .client(client ->
+                client.ask("hold").ask("extend").waitAMinute().read().waitAMinute().read())
             .sees("ok ok [] [free]")
             .but(NOT_STORED, "ok ok [] []")
             .but(STORED_TIMEOUT, "ok ok [] [free]"),

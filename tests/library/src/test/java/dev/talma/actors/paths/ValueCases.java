@@ -56,11 +56,10 @@ final class ValueCases {
             .only(path -> path.isDurable() || path.isInCluster())
             .on(
                 "flush",
-                withBuffer(
-                    (actor, buffer) -> {
-                      actor.request();
-                      actor.ctx.forward(new Word.Ask("batch", buffer), actor.peer());
-                    }))
+                withBuffer((actor, buffer) -> {
+                  actor.request();
+                  actor.ctx.forward(new Word.Ask("batch", buffer), actor.peer());
+                }))
             .client(client -> client.ask("flush"))
             .sees("[yes] peer:batch[a]"),
         new PathCase("odd strings come back")

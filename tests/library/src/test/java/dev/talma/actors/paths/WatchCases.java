@@ -24,16 +24,15 @@ final class WatchCases {
             .sees("[] [Shutdown]"),
         new PathCase("onRestore sets the monitor of a message again")
             .only(path -> !path.is(RESTARTED, MACHINE))
-            .start(
-                actor ->
-                    actor.ctx.onRestore(
-                        Bag.class,
-                        (Bag state) -> {
-                          if (state.items().equals(List.of("watching"))) {
-                            monitorPeer(actor);
-                          }
-                          return state;
-                        }))
+            .start(actor ->
+                actor.ctx.onRestore(
+                    Bag.class,
+                    (Bag state) -> {
+                      if (state.items().equals(List.of("watching"))) {
+                        monitorPeer(actor);
+                      }
+                      return state;
+                    }))
             .on(
                 "watch",
                 actor -> {
@@ -43,23 +42,16 @@ final class WatchCases {
             .client(client -> client.ask("watch").stopPeer().read())
             .sees("ok [watching, Shutdown]"),
         new PathCase("the start subscribes")
-            .start(
-                actor ->
-                    topic(actor.ctx.system(), actor.cell)
-                        .subscribe(actor.realContext, news -> news))
-            .client(
-                client ->
-                    client
-                        .read()
-                        .act(cell -> topic(cell.system(), cell).publish(tell("news")))
-                        .read())
+            .start(actor ->
+                topic(actor.ctx.system(), actor.cell).subscribe(actor.realContext, news -> news))
+            .client(client ->
+                client.read().act(cell -> topic(cell.system(), cell).publish(tell("news"))).read())
             .sees("[] [news]")
             .but(NOT_STORED, "[] []"),
         new PathCase("a client keeps only the future of the end")
             .only(path -> path.is(LOOP) && path.is(THREAD) && !path.startsAgain())
-            .client(
-                client ->
-                    client.ask("a").see(cell -> cell.actor().onExit()).act(_ -> System.gc()).stop())
+            .client(client ->
+                client.ask("a").see(cell -> cell.actor().onExit()).act(_ -> System.gc()).stop())
             .sees("ok Shutdown"));
   }
 

@@ -265,12 +265,11 @@ class StashTest {
   }
 
   private ActorRef<Do> anActor() {
-    return system.spawn(
-        (mailbox, ctx) -> {
-          for (var request : mailbox) {
-            ctx.reply(request, request.what().apply(mailbox, ctx));
-          }
-        });
+    return system.spawn((mailbox, ctx) -> {
+      for (var request : mailbox) {
+        ctx.reply(request, request.what().apply(mailbox, ctx));
+      }
+    });
   }
 
   @Test
@@ -287,12 +286,11 @@ class StashTest {
     ActorRef<Do> actor = anActor();
     Object refused =
         actor.ask(
-            new Do(
-                (_, ctx) ->
-                    List.of(
-                        assertThrows(IllegalArgumentException.class, () -> Stash.of(ctx, 0)),
-                        assertThrows(
-                            IllegalArgumentException.class, () -> Stash.of(ctx, 1).unstash(-1)))));
+            new Do((_, ctx) ->
+                List.of(
+                    assertThrows(IllegalArgumentException.class, () -> Stash.of(ctx, 0)),
+                    assertThrows(
+                        IllegalArgumentException.class, () -> Stash.of(ctx, 1).unstash(-1)))));
     assertEquals(2, ((List<?>) refused).size());
   }
 

@@ -32,10 +32,9 @@ class RestartingRouteesTest {
   private static final Duration BACKOFF = Duration.ofSeconds(10);
   private static final Job GOOD = new Job(() -> {});
   private static final Job BAD =
-      new Job(
-          () -> {
-            throw new IllegalArgumentException("bad input");
-          });
+      new Job(() -> {
+        throw new IllegalArgumentException("bad input");
+      });
 
   interface Work {
     void run() throws InterruptedException;
@@ -130,11 +129,10 @@ class RestartingRouteesTest {
     var begun = new CountDownLatch(1);
     var gate = new CountDownLatch(1);
     full.send(
-        new Job(
-            () -> {
-              begun.countDown();
-              gate.await();
-            }));
+        new Job(() -> {
+          begun.countDown();
+          gate.await();
+        }));
     try {
       begun.await();
       full.send(GOOD);

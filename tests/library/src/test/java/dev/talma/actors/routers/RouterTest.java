@@ -383,28 +383,26 @@ class RouterTest {
     assertThrows(AskException.class, () -> ref.ask(new Job.Crash()));
     assertTrue(last.awaitTermination(MINUTE));
     // an ask fails if it arrives before the router knows that the routee has ended
-    Await.untilPasses(
-        () -> {
-          try {
-            assertTrue(ref.ask(new Job.Who()).startsWith("worker-"));
-          } catch (AskException e) {
-            throw new AssertionError("not yet", e);
-          }
-        });
+    Await.untilPasses(() -> {
+      try {
+        assertTrue(ref.ask(new Job.Who()).startsWith("worker-"));
+      } catch (AskException e) {
+        throw new AssertionError("not yet", e);
+      }
+    });
     assertEquals(Set.of("worker-1", "worker-2"), Set.copyOf(whoGets(ref, 4)));
   }
 
   private CompletableFuture<ExitReason> reasonOf(ActorRef<?> target) {
     var reason = new CompletableFuture<ExitReason>();
     var watching = new CompletableFuture<Boolean>();
-    system.spawn(
-        (mailbox, ctx) -> {
-          ctx.monitor(target, Function.identity());
-          watching.complete(true);
-          for (var down : mailbox) {
-            reason.complete(((Down) down).reason());
-          }
-        });
+    system.spawn((mailbox, ctx) -> {
+      ctx.monitor(target, Function.identity());
+      watching.complete(true);
+      for (var down : mailbox) {
+        reason.complete(((Down) down).reason());
+      }
+    });
     watching.join();
     return reason;
   }

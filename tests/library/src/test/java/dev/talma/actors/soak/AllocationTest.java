@@ -61,7 +61,8 @@ class AllocationTest {
               %s allocates %.0f bytes, and the limit is %d.
               Look for a new object on the way of a message. To find it, run the main method of
               AllocationTest with -XX:StartFlightRecording. If the object is worth its memory, \
-              raise the limit in AllocationTest, and give the reason in the commit."""
+              raise the limit in AllocationTest, and give the reason in the commit.\
+              """
                   .formatted(this, bytes, limit));
     }
   }
@@ -93,13 +94,12 @@ class AllocationTest {
   static void main() throws InterruptedException {
     for (Operation operation : Operation.values()) {
       Actor<Message> actor =
-          operation.style.of(
-              (message, ctx) -> {
-                switch (message) {
-                  case Message.Hello(CountDownLatch handled) -> handled.countDown();
-                  case Message.Get get -> ctx.reply(get, 1);
-                }
-              });
+          operation.style.of((message, ctx) -> {
+            switch (message) {
+              case Message.Hello(CountDownLatch handled) -> handled.countDown();
+              case Message.Get get -> ctx.reply(get, 1);
+            }
+          });
       try (ActorSystem system = ActorSystem.create("allocation")) {
         List<ActorRef<Message>> refs =
             Stream.generate(() -> system.spawn(actor)).limit(ACTORS).toList();

@@ -195,21 +195,20 @@ class LeakTest {
   // --- the actors
 
   private Actor<Message> handler(CountDownLatch begun, boolean root) {
-    return Actor.handler(
-        () -> {
-          Tenant tenant = new Tenant(begun, root);
-          return new Handler<>() {
-            @Override
-            public void init(Context<Message> ctx) {
-              tenant.moveIn(ctx);
-            }
+    return Actor.handler(() -> {
+      Tenant tenant = new Tenant(begun, root);
+      return new Handler<>() {
+        @Override
+        public void init(Context<Message> ctx) {
+          tenant.moveIn(ctx);
+        }
 
-            @Override
-            public void handle(Message message, Context<Message> ctx) {
-              tenant.handle(message, ctx);
-            }
-          };
-        });
+        @Override
+        public void handle(Message message, Context<Message> ctx) {
+          tenant.handle(message, ctx);
+        }
+      };
+    });
   }
 
   private Actor<Message> loop(CountDownLatch begun, boolean root) {

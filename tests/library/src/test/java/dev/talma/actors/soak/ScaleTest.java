@@ -37,13 +37,12 @@ class ScaleTest {
     int size = full / FEWER;
     long before = JvmResources.heap();
     Actor<Message> actor =
-        style.of(
-            (message, ctx) -> {
-              switch (message) {
-                case Message.Hello(int number, var answerTo) -> answerTo.send(number);
-                case Message.Question question -> ctx.reply(question, question.number());
-              }
-            });
+        style.of((message, ctx) -> {
+          switch (message) {
+            case Message.Hello(int number, var answerTo) -> answerTo.send(number);
+            case Message.Question question -> ctx.reply(question, question.number());
+          }
+        });
     ActorSystem system = ActorSystem.create("scale", s -> s.withShutdownTimeout(PATIENCE));
     try (system) {
       List<ActorRef<Message>> refs = new ArrayList<>(size);
@@ -72,15 +71,14 @@ class ScaleTest {
   }
 
   private static Actor<Integer> collector(int size, CountDownLatch answered) {
-    return Actor.handler(
-        () -> {
-          BitSet seen = new BitSet(size);
-          return (number, ctx) -> {
-            if (!seen.get(number)) {
-              seen.set(number);
-              answered.countDown();
-            }
-          };
-        });
+    return Actor.handler(() -> {
+      BitSet seen = new BitSet(size);
+      return (number, ctx) -> {
+        if (!seen.get(number)) {
+          seen.set(number);
+          answered.countDown();
+        }
+      };
+    });
   }
 }

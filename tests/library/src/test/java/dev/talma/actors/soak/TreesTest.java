@@ -108,19 +108,18 @@ class TreesTest {
             }
           };
       case HANDLER ->
-          Actor.handler(
-              () ->
-                  new Handler<>() {
-                    @Override
-                    public void init(Context<String> ctx) {
-                      begin.accept(ctx);
-                    }
+          Actor.handler(() ->
+              new Handler<>() {
+                @Override
+                public void init(Context<String> ctx) {
+                  begin.accept(ctx);
+                }
 
-                    @Override
-                    public void handle(String message, Context<String> ctx) {
-                      throw new AssertionError(message);
-                    }
-                  });
+                @Override
+                public void handle(String message, Context<String> ctx) {
+                  throw new AssertionError(message);
+                }
+              });
     };
   }
 

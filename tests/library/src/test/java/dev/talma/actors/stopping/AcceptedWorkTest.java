@@ -1,6 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.Style;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +15,7 @@ import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.TaskResult;
 import dev.talma.UnfinishedWorkException;
+import dev.talma.actors.contract.Style;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;
@@ -141,18 +141,15 @@ class AcceptedWorkTest {
   void batchThatWaitsForFurtherRowsIsWritten() {
     try (var system = ActorSystem.create("import")) {
       ActorRef<String> writer =
-          system.spawn(
-              (mailbox, _) -> {
-                for (String first : mailbox) {
-                  var rows = new StringBuilder(first);
-                  for (var next = mailbox.poll(SHORT);
-                      next.isPresent();
-                      next = mailbox.poll(SHORT)) {
-                    rows.append(next.get());
-                  }
-                  seen.add(rows.toString());
-                }
-              });
+          system.spawn((mailbox, _) -> {
+            for (String first : mailbox) {
+              var rows = new StringBuilder(first);
+              for (var next = mailbox.poll(SHORT); next.isPresent(); next = mailbox.poll(SHORT)) {
+                rows.append(next.get());
+              }
+              seen.add(rows.toString());
+            }
+          });
       List.of("a", "b", "c").forEach(writer::send);
     }
     assertEquals("abc", String.join("", seen));
@@ -214,11 +211,10 @@ class AcceptedWorkTest {
         TaskSupervisor.start(system, "mails").start(AcceptedWorkTest::forever);
         system
             .spawn(
-                style.<String>of(
-                    (_, ctx) -> {
-                      ctx.async(AcceptedWorkTest::forever, _ -> "");
-                      release.countDown();
-                    }))
+                style.<String>of((_, ctx) -> {
+                  ctx.async(AcceptedWorkTest::forever, _ -> "");
+                  release.countDown();
+                }))
             .send("begin");
         Await.until("the work has begun", () -> release.getCount() == 0);
         assertThrows(UnfinishedWorkException.class, system::close);

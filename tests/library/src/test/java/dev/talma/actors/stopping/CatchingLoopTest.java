@@ -1,14 +1,14 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.concurrent.CompletableFuture;
@@ -38,21 +38,20 @@ class CatchingLoopTest extends Contract {
   void killedLoopThatCatchesEachExceptionEndsAfterAThousandCalls() {
     Gate gate = system.gate("start");
     ActorRef<Cue> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              awaitKill(gate);
+        system.spawn((mailbox, _) -> {
+          awaitKill(gate);
+          try {
+            while (true) {
               try {
-                while (true) {
-                  try {
-                    mailbox.take();
-                  } catch (Exception e) {
-                    exceptions.incrementAndGet();
-                  }
-                }
-              } finally {
-                journal.add("finally");
+                mailbox.take();
+              } catch (Exception e) {
+                exceptions.incrementAndGet();
               }
-            });
+            }
+          } finally {
+            journal.add("finally");
+          }
+        });
     gate.awaitArrival();
     loop.kill();
     journal.await("finally");
@@ -68,18 +67,17 @@ class CatchingLoopTest extends Contract {
     var thread = new CompletableFuture<Thread>();
     var errors = new AtomicInteger();
     ActorRef<Cue> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              thread.complete(Thread.currentThread());
-              awaitKill(gate);
-              while (!journal.lines().contains("enough")) {
-                try {
-                  mailbox.take();
-                } catch (Throwable thrown) {
-                  (thrown instanceof Error ? errors : exceptions).incrementAndGet();
-                }
-              }
-            });
+        system.spawn((mailbox, _) -> {
+          thread.complete(Thread.currentThread());
+          awaitKill(gate);
+          while (!journal.lines().contains("enough")) {
+            try {
+              mailbox.take();
+            } catch (Throwable thrown) {
+              (thrown instanceof Error ? errors : exceptions).incrementAndGet();
+            }
+          }
+        });
     gate.awaitArrival();
     loop.kill();
     try {
@@ -97,16 +95,15 @@ class CatchingLoopTest extends Contract {
   @Tag("R-8")
   void stoppedLoopGetsTheExceptionAnyNumberOfTimes() {
     ActorRef<Cue> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              for (int i = 0; i < 5_000; i++) {
-                try {
-                  mailbox.take();
-                } catch (ActorStoppingException _) {
-                  exceptions.incrementAndGet();
-                }
-              }
-            });
+        system.spawn((mailbox, _) -> {
+          for (int i = 0; i < 5_000; i++) {
+            try {
+              mailbox.take();
+            } catch (ActorStoppingException _) {
+              exceptions.incrementAndGet();
+            }
+          }
+        });
     loop.stop();
     awaitEnd(loop);
     assertEquals(5_000, exceptions.get());

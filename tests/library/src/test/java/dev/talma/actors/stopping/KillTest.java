@@ -1,9 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +14,10 @@ import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.EventLog;
@@ -84,11 +84,10 @@ class KillTest extends StyledContract {
   private List<Cue.Deed> waits(ActorRef<Cue> silent, ActorRef<Cue> full) {
     ReentrantLock locked = new ReentrantLock();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              locked.lock();
-              LockSupport.park();
-            });
+        .start(() -> {
+          locked.lock();
+          LockSupport.park();
+        });
     dev.talma.testkit.Await.until("the lock is held", locked::isLocked);
     return List.of(
         _ -> new CountDownLatch(1).await(),
@@ -117,11 +116,10 @@ class KillTest extends StyledContract {
       ActorRef<Cue> actor = start("waiting-" + waiting.size());
       CountDownLatch begun = new CountDownLatch(1);
       actor.send(
-          Cue.act(
-              ctx -> {
-                begun.countDown();
-                wait.in(ctx);
-              }));
+          Cue.act(ctx -> {
+            begun.countDown();
+            wait.in(ctx);
+          }));
       await(begun);
       waiting.add(actor);
     }
@@ -175,16 +173,15 @@ class KillTest extends StyledContract {
     CompletableFuture<ActorStoppingException> thrown = new CompletableFuture<>();
     CountDownLatch begun = new CountDownLatch(1);
     actor.send(
-        Cue.act(
-            ctx -> {
-              begun.countDown();
-              try {
-                new CountDownLatch(1).await();
-              } catch (InterruptedException swallowed) {
-                thrown.complete(assertThrows(ActorStoppingException.class, ctx::children));
-                journal.add("goes on");
-              }
-            }));
+        Cue.act(ctx -> {
+          begun.countDown();
+          try {
+            new CountDownLatch(1).await();
+          } catch (InterruptedException swallowed) {
+            thrown.complete(assertThrows(ActorStoppingException.class, ctx::children));
+            journal.add("goes on");
+          }
+        }));
     actor.send(Cue.note("is not handled"));
     await(begun);
     actor.kill();
@@ -204,18 +201,17 @@ class KillTest extends StyledContract {
     ActorRef<Cue> actor = startChild(parent, "actor");
     CountDownLatch begun = new CountDownLatch(1);
     actor.send(
-        Cue.act(
-            ctx -> {
-              begun.countDown();
-              while (!enough.isDone()) {
-                try {
-                  enough.get();
-                } catch (InterruptedException e) {
-                  interrupts.incrementAndGet();
-                }
-              }
-              later.complete(assertThrows(ActorStoppingException.class, ctx::stopNow));
-            }));
+        Cue.act(ctx -> {
+          begun.countDown();
+          while (!enough.isDone()) {
+            try {
+              enough.get();
+            } catch (InterruptedException e) {
+              interrupts.incrementAndGet();
+            }
+          }
+          later.complete(assertThrows(ActorStoppingException.class, ctx::stopNow));
+        }));
     await(begun);
     long before = System.nanoTime();
     try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
@@ -241,11 +237,10 @@ class KillTest extends StyledContract {
     CountDownLatch begun = new CountDownLatch(2);
     CompletableFuture<String> enough = new CompletableFuture<>();
     Cue stubborn =
-        Cue.act(
-            _ -> {
-              begun.countDown();
-              enough.join(); // join() ignores interrupts
-            });
+        Cue.act(_ -> {
+          begun.countDown();
+          enough.join(); // join() ignores interrupts
+        });
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");
     child.send(stubborn);
@@ -279,10 +274,9 @@ class KillTest extends StyledContract {
         system.spawn(
             "actor",
             style
-                .<Cue>of(
-                    (cue, ctx) -> {
-                      throw new IllegalStateException("on purpose");
-                    })
+                .<Cue>of((cue, ctx) -> {
+                  throw new IllegalStateException("on purpose");
+                })
                 .supervised(Restart.always().backoff(Backoff.fixed(AGES))));
     actor.send(Cue.note("crashes"));
     system.settle();
@@ -309,12 +303,11 @@ class KillTest extends StyledContract {
     List<ActorRef<Cue>> killed = new ArrayList<>();
     List<ActorRef<Cue>> others = new ArrayList<>();
     Cue look =
-        Cue.act(
-            _ -> {
-              if (Thread.currentThread().isInterrupted()) {
-                interrupted.incrementAndGet();
-              }
-            });
+        Cue.act(_ -> {
+          if (Thread.currentThread().isInterrupted()) {
+            interrupted.incrementAndGet();
+          }
+        });
     for (int i = 0; i < 50; i++) {
       killed.add(start("killed-" + i));
       others.add(start("other-" + i));

@@ -1,8 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +11,9 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.SystemClosedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -151,12 +151,11 @@ class ScopeTest extends StyledContract {
     CompletableFuture<Boolean> flag = new CompletableFuture<>();
     Thread closing =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  Thread.currentThread().interrupt();
-                  scope.close();
-                  flag.complete(Thread.currentThread().isInterrupted());
-                });
+            .start(() -> {
+              Thread.currentThread().interrupt();
+              scope.close();
+              flag.complete(Thread.currentThread().isInterrupted());
+            });
     assertTrue(closing.join(PATIENCE));
     assertTrue(value(flag));
     assertFalse(stuck.isAlive());
@@ -219,11 +218,10 @@ class ScopeTest extends StyledContract {
     Gate gate = hold(inside);
     Gate leaving = system.gate("leaving");
     owner.send(
-        Cue.act(
-            _ -> {
-              leaving.pass();
-              scope.close();
-            }));
+        Cue.act(_ -> {
+          leaving.pass();
+          scope.close();
+        }));
     leaving.awaitArrival();
     leaving.open();
     owner.kill();

@@ -1,6 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.Style;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.TaskResult;
 import dev.talma.UnfinishedWorkException;
+import dev.talma.actors.contract.Style;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.otp.Task;
@@ -130,23 +130,20 @@ class ShutdownLawsTest {
     boolean isAsync = noise == Noise.FEED_WITH_ASYNC || noise == Noise.TIMER_WITH_ASYNC;
     ActorRef<String> sink =
         system.spawn(
-            Style.HANDLER.of(
-                (it, ctx) -> {
-                  if (isAsync && !it.equals("done")) {
-                    ctx.async(() -> work(5), _ -> "done");
-                  } else {
-                    work(isAsync ? 0 : 3);
-                  }
-                }));
+            Style.HANDLER.of((it, ctx) -> {
+              if (isAsync && !it.equals("done")) {
+                ctx.async(() -> work(5), _ -> "done");
+              } else {
+                work(isAsync ? 0 : 3);
+              }
+            }));
     switch (noise) {
       case FEED, FEED_WITH_ASYNC ->
-          Thread.startVirtualThread(
-              () -> {
-                while (!TaskResult.of(() -> sink.awaitTermination(Duration.ofMillis(2)))
-                    .orThrow()) {
-                  sink.send("reading");
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            while (!TaskResult.of(() -> sink.awaitTermination(Duration.ofMillis(2))).orThrow()) {
+              sink.send("reading");
+            }
+          });
       case TIMER, TIMER_WITH_ASYNC ->
           system.spawn(
               Actor.of(
@@ -226,19 +223,17 @@ class ShutdownLawsTest {
     try (ActorSystem system = ActorSystem.create("batch", s -> s.withShutdownTimeout(AGES))) {
       ActorRef<String> writer =
           system.spawn(
-              Style.HANDLER.of(
-                  (_, _) -> {
-                    work(100);
-                    rows.incrementAndGet();
-                  }));
+              Style.HANDLER.of((_, _) -> {
+                work(100);
+                rows.incrementAndGet();
+              }));
       Runnable parse = () -> IntStream.range(0, 120).forEach(_ -> writer.send("row"));
       system
           .spawn(
-              Style.HANDLER.<String>of(
-                  (_, _) -> {
-                    work(100);
-                    Thread.startVirtualThread(parse).join();
-                  }))
+              Style.HANDLER.<String>of((_, _) -> {
+                work(100);
+                Thread.startVirtualThread(parse).join();
+              }))
           .send("file");
     }
     assertEquals(120, rows.get());
@@ -273,15 +268,14 @@ class ShutdownLawsTest {
     SENDS_TO_ITSELF;
 
     Actor<String> actor(CountDownLatch begun) {
-      return Style.HANDLER.of(
-          (it, ctx) -> {
-            begun.countDown();
-            switch (this) {
-              case HANDLER -> hang();
-              case ASYNC -> ctx.async(ShutdownLawsTest::hang, _ -> "");
-              case SENDS_TO_ITSELF -> ctx.self().send(work(1));
-            }
-          });
+      return Style.HANDLER.of((it, ctx) -> {
+        begun.countDown();
+        switch (this) {
+          case HANDLER -> hang();
+          case ASYNC -> ctx.async(ShutdownLawsTest::hang, _ -> "");
+          case SENDS_TO_ITSELF -> ctx.self().send(work(1));
+        }
+      });
     }
 
     ActorRef<String> start(ActorSystem system, Duration stopTimeout) throws InterruptedException {

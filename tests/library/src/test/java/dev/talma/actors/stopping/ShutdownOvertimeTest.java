@@ -1,10 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Journal;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,6 +11,11 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.SystemSettings;
 import dev.talma.UnfinishedWorkException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Journal;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.Style;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -98,17 +98,16 @@ class ShutdownOvertimeTest {
     Stage stage = stage();
     stage.system.spawn(stage.idle("writer"));
     stage.system.spawn(
-        Actor.handler(
-            () ->
-                new Handler<Cue>() {
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) {}
+        Actor.handler(() ->
+            new Handler<Cue>() {
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) {}
 
-                  @Override
-                  public void terminate(ExitReason reason, Context<Cue> ctx) throws Exception {
-                    new CountDownLatch(1).await();
-                  }
-                }));
+              @Override
+              public void terminate(ExitReason reason, Context<Cue> ctx) throws Exception {
+                new CountDownLatch(1).await();
+              }
+            }));
     return stage.withBlockedReaders();
   }
 

@@ -32,15 +32,14 @@ class StopInAReceiveTest {
   /// {@return a loop that was stopped in the first of the receives of its message}
   private ActorRef<String> stoppedIn(long... millis) {
     ActorRef<String> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              for (String _ : mailbox) {
-                for (long timeout : millis) {
-                  seen.add(mailbox.poll(Duration.ofMillis(timeout)).orElse("timeout"));
-                }
-                seen.add("done");
-              }
-            });
+        system.spawn((mailbox, _) -> {
+          for (String _ : mailbox) {
+            for (long timeout : millis) {
+              seen.add(mailbox.poll(Duration.ofMillis(timeout)).orElse("timeout"));
+            }
+            seen.add("done");
+          }
+        });
     loop.send("begin");
     system.settle();
     loop.stop();
@@ -130,11 +129,10 @@ class StopInAReceiveTest {
     var scope = system.scope();
     ActorRef<?> parent =
         scope.spawn(
-            Actor.parent(
-                ctx -> {
-                  ctx.spawn(buffer);
-                  IntStream.range(0, 8).forEach(_ -> sessions.add(ctx.spawn(session)));
-                }));
+            Actor.parent(ctx -> {
+              ctx.spawn(buffer);
+              IntStream.range(0, 8).forEach(_ -> sessions.add(ctx.spawn(session)));
+            }));
     system.settle();
     ActorRef<String> newest = sessions.getLast();
     Thread closing = Thread.ofPlatform().start(scope::close);
@@ -156,13 +154,12 @@ class StopInAReceiveTest {
   @Tag("E-11")
   void receiveFromAMarkSeesAStopThatHasWaited() {
     ActorRef<String> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              for (String _ : mailbox) {
-                seen.add(mailbox.poll(Duration.ofSeconds(1)).orElseThrow());
-                seen.add(mailbox.receive(mailbox.mark(), Selection::take));
-              }
-            });
+        system.spawn((mailbox, _) -> {
+          for (String _ : mailbox) {
+            seen.add(mailbox.poll(Duration.ofSeconds(1)).orElseThrow());
+            seen.add(mailbox.receive(mailbox.mark(), Selection::take));
+          }
+        });
     loop.send("begin");
     loop.stop();
     loop.send("reply");
@@ -173,12 +170,11 @@ class StopInAReceiveTest {
   @Tag("E-11")
   void stopEndsAWatchdogOutsideOfAnyMessage() {
     ActorRef<String> loop =
-        system.spawn(
-            (mailbox, _) -> {
-              while (true) {
-                seen.add(mailbox.poll(Duration.ofSeconds(1)).orElse("alarm"));
-              }
-            });
+        system.spawn((mailbox, _) -> {
+          while (true) {
+            seen.add(mailbox.poll(Duration.ofSeconds(1)).orElse("alarm"));
+          }
+        });
     loop.stop();
     assertEnds(loop);
   }

@@ -1,8 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +9,9 @@ import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;

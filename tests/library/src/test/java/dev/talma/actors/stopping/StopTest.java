@@ -1,8 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +9,9 @@ import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
@@ -130,11 +130,10 @@ class StopTest extends StyledContract {
     startChild(actor, "child");
     Gate gate = hold(actor);
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.stopNow();
-              journal.add("the present message ends");
-            }));
+        Cue.act(ctx -> {
+          ctx.stopNow();
+          journal.add("the present message ends");
+        }));
     Cue waits = Cue.note("waits");
     actor.send(waits);
     gate.open();

@@ -1,8 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +10,9 @@ import dev.talma.ActorScope;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.Gate;
@@ -176,11 +176,10 @@ class StopTimeoutTest extends StyledContract {
     hold(quick);
     hold(slow);
     Thread.ofVirtual()
-        .start(
-            () -> {
-              scope.close();
-              left.complete(true);
-            });
+        .start(() -> {
+          scope.close();
+          left.complete(true);
+        });
     dies(slow, seconds(12));
     dies(quick, seconds(1));
     assertTrue(value(left));

@@ -1,14 +1,14 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.routing.Router;
 import dev.talma.routing.Routing;
@@ -41,11 +41,10 @@ class StoppedPoolTest extends StyledContract {
       ActorRef<Cue> target, int count, ActorRef<?> stopped, String busy) {
     for (int i = 0; i < count; i++) {
       target.send(
-          Cue.act(
-              _ -> {
-                jobs.pass();
-                journal.add("done");
-              }));
+          Cue.act(_ -> {
+            jobs.pass();
+            journal.add("done");
+          }));
     }
     jobs.awaitArrival();
     ActorRef<?> worker = system.find(busy).orElseThrow();

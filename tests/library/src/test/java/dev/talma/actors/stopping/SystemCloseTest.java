@@ -1,8 +1,5 @@
 package dev.talma.actors.stopping;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +12,9 @@ import dev.talma.ActorType;
 import dev.talma.NoProcessException;
 import dev.talma.SystemClosedException;
 import dev.talma.UnfinishedWorkException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -149,12 +149,11 @@ class SystemCloseTest extends StyledContract {
     CompletableFuture<Boolean> flag = new CompletableFuture<>();
     Thread closing =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  Thread.currentThread().interrupt();
-                  patient.close();
-                  flag.complete(Thread.currentThread().isInterrupted());
-                });
+            .start(() -> {
+              Thread.currentThread().interrupt();
+              patient.close();
+              flag.complete(Thread.currentThread().isInterrupted());
+            });
     assertTrue(closing.join(PATIENCE));
     assertTrue(value(flag));
     assertTrue(patient.isTerminated());

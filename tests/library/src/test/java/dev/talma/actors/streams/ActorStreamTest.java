@@ -45,10 +45,9 @@ class ActorStreamTest {
 
   static Stream<Arguments> setups() {
     return Stream.of(Distance.values())
-        .flatMap(
-            distance ->
-                Stream.of(Device.LOOP, Device.STATEFUL, Device.HANDLER, Device.SERVER)
-                    .map(type -> Arguments.of(distance, type)));
+        .flatMap(distance ->
+            Stream.of(Device.LOOP, Device.STATEFUL, Device.HANDLER, Device.SERVER)
+                .map(type -> Arguments.of(distance, type)));
   }
 
   private ActorStream<Reading> stream() {

@@ -49,11 +49,10 @@ class ForEachTest {
   @Tag("ST-13")
   void loopEndsWhenStreamCompletes() {
     List<Reading> seen = new ArrayList<>();
-    stream.forEach(
-        reading -> {
-          seen.add(reading);
-          door().send(seen.size() < 3 ? new Device.Heat(1) : new Device.Complete());
-        });
+    stream.forEach(reading -> {
+      seen.add(reading);
+      door().send(seen.size() < 3 ? new Device.Heat(1) : new Device.Complete());
+    });
     assertEquals(List.of(new Degrees(20), new Degrees(21), new Degrees(22)), seen);
   }
 
@@ -65,10 +64,9 @@ class ForEachTest {
         assertThrows(
             IOException.class,
             () ->
-                stream.forEach(
-                    _ -> {
-                      throw closed;
-                    }));
+                stream.forEach(_ -> {
+                  throw closed;
+                }));
     assertEquals(closed, thrown);
     Await.until("only the device lives", () -> ends.count(Counters::live) == 1);
   }

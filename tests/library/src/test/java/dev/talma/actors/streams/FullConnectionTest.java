@@ -122,11 +122,10 @@ class FullConnectionTest {
               .mapToObj(i -> readLatest(nodes.of(Nodes.READERS), type, "far-" + i))
               .toList();
 
-      nodes.withoutConnections(
-          () -> {
-            home.actor(type, "a").send(new Burst(100));
-            Await.until("the near reader has the last event", () -> near.drain().contains(100));
-          });
+      nodes.withoutConnections(() -> {
+        home.actor(type, "a").send(new Burst(100));
+        Await.until("the near reader has the last event", () -> near.drain().contains(100));
+      });
       far.forEach(it -> Await.until(it + " has an event", () -> !it.drain().isEmpty()));
     }
   }

@@ -60,10 +60,9 @@ public final class Nodes implements AutoCloseable {
 
   private void awaitMembers() {
     int members = (int) members().count();
-    running.forEach(
-        node ->
-            Await.until(
-                node + " knows all members", PATIENCE, () -> node.awaitExactly(members, PATIENCE)));
+    running.forEach(node ->
+        Await.until(
+            node + " knows all members", PATIENCE, () -> node.awaitExactly(members, PATIENCE)));
   }
 
   private Stream<ClusterNode> members() {

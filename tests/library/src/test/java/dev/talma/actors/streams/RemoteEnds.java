@@ -93,12 +93,9 @@ final class RemoteEnds implements Ends {
 
   private List<Object> counters() {
     return cluster.nodes().stream()
-        .<Object>map(
-            node ->
-                List.of(
-                    node.counters(),
-                    node.clusterCounters().sent(),
-                    node.clusterCounters().received()))
+        .<Object>map(node ->
+            List.of(
+                node.counters(), node.clusterCounters().sent(), node.clusterCounters().received()))
         .toList();
   }
 

@@ -108,18 +108,17 @@ class ConservationTest {
   private void listen(Ledger ledger) {
     ActorRef<SystemEvent> listener =
         listeners.spawn(
-            Actor.handler(
-                () ->
-                    (event, ctx) -> {
-                      switch (event) {
-                        case SystemEvent.DeadLettered(var letter)
-                            when letter.message() instanceof Job job ->
-                            ledger.dead(job.id(), letter.reason());
-                        case SystemEvent.Started _ -> started.increment();
-                        case SystemEvent.Stopped _ -> stopped.increment();
-                        default -> {}
-                      }
-                    }));
+            Actor.handler(() ->
+                (event, ctx) -> {
+                  switch (event) {
+                    case SystemEvent.DeadLettered(var letter)
+                        when letter.message() instanceof Job job ->
+                        ledger.dead(job.id(), letter.reason());
+                    case SystemEvent.Started _ -> started.increment();
+                    case SystemEvent.Stopped _ -> stopped.increment();
+                    default -> {}
+                  }
+                }));
     system.subscribe(SystemEvent.class, listener);
   }
 

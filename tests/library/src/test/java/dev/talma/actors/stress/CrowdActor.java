@@ -189,14 +189,13 @@ final class CrowdActor implements Handler<Job> {
   private void takeAnother(Context<Job> ctx) {
     mailbox
         .flatMap(each -> each.poll(Duration.ZERO))
-        .ifPresent(
-            other -> {
-              if (other.id() == Job.NOTICE) {
-                putBack();
-              } else {
-                tracker.reply(other, ctx);
-                crowd.ledger.finished(other.id());
-              }
-            });
+        .ifPresent(other -> {
+          if (other.id() == Job.NOTICE) {
+            putBack();
+          } else {
+            tracker.reply(other, ctx);
+            crowd.ledger.finished(other.id());
+          }
+        });
   }
 }

@@ -26,23 +26,20 @@ class EndOfFullActorTest {
             Count.class,
             () ->
                 style
-                    .<Count>of(
-                        (count, ctx) -> {
-                          ctx.reply(count, 1);
-                          ctx.stopNow();
-                        })
+                    .<Count>of((count, ctx) -> {
+                      ctx.reply(count, 1);
+                      ctx.stopNow();
+                    })
                     .bounded(1, Overflow.BLOCK));
     ActorSystem system = ActorSystem.create("shop", s -> s.withAskTimeout(Duration.ofHours(1)));
     ActorRef<Count> importer = system.actor(type, "a");
     List<ActorRef<Void>> askers =
-        Stream.generate(
-                () ->
-                    system.<Void>spawn(
-                        (_, _) -> {
-                          for (int i = 0; i < 2_000; i++) {
-                            int _ = importer.ask(new Count());
-                          }
-                        }))
+        Stream.generate(() ->
+                system.<Void>spawn((_, _) -> {
+                  for (int i = 0; i < 2_000; i++) {
+                    int _ = importer.ask(new Count());
+                  }
+                }))
             .limit(8)
             .toList();
     for (ActorRef<Void> asker : askers) {

@@ -48,10 +48,9 @@ class HostileFunctionsTest {
   @Test
   void factoryThatThrowsIsCrash() throws Exception {
     system.spawn(
-        Actor.<String>handler(
-            () -> {
-              throw new Boom();
-            }));
+        Actor.<String>handler(() -> {
+          throw new Boom();
+        }));
     assertInstanceOf(Boom.class, crash());
   }
 
@@ -78,22 +77,21 @@ class HostileFunctionsTest {
   void initThatThrowsIsCrashWithoutTerminate() throws Exception {
     BlockingQueue<String> terminated = new LinkedBlockingQueue<>();
     system.spawn(
-        Actor.<String>handler(
-            () ->
-                new Handler<String>() {
-                  @Override
-                  public void init(Context<String> ctx) {
-                    throw new Boom();
-                  }
+        Actor.<String>handler(() ->
+            new Handler<String>() {
+              @Override
+              public void init(Context<String> ctx) {
+                throw new Boom();
+              }
 
-                  @Override
-                  public void handle(String message, Context<String> ctx) {}
+              @Override
+              public void handle(String message, Context<String> ctx) {}
 
-                  @Override
-                  public void terminate(ExitReason reason, Context<String> ctx) {
-                    terminated.add(reason.toString());
-                  }
-                }));
+              @Override
+              public void terminate(ExitReason reason, Context<String> ctx) {
+                terminated.add(reason.toString());
+              }
+            }));
     assertInstanceOf(Boom.class, crash());
     assertTrue(terminated.isEmpty());
   }
@@ -102,17 +100,16 @@ class HostileFunctionsTest {
   void exceptionInTerminateKeepsExitReason() throws Exception {
     ActorRef<String> ref =
         system.spawn(
-            Actor.<String>handler(
-                () ->
-                    new Handler<String>() {
-                      @Override
-                      public void handle(String message, Context<String> ctx) {}
+            Actor.<String>handler(() ->
+                new Handler<String>() {
+                  @Override
+                  public void handle(String message, Context<String> ctx) {}
 
-                      @Override
-                      public void terminate(ExitReason reason, Context<String> ctx) {
-                        throw new StackOverflowError();
-                      }
-                    }));
+                  @Override
+                  public void terminate(ExitReason reason, Context<String> ctx) {
+                    throw new StackOverflowError();
+                  }
+                }));
     ref.stop(ExitReason.shutdown("enough"));
     assertEquals(ExitReason.shutdown("enough"), ends.poll(10, TimeUnit.SECONDS));
   }
@@ -123,13 +120,12 @@ class HostileFunctionsTest {
     Boom boom = new Boom();
     ActorRef<String> ref =
         system.spawn(
-            style.<String>of(
-                (message, ctx) ->
-                    ctx.monitor(
-                        dead(),
-                        down -> {
-                          throw boom;
-                        })));
+            style.<String>of((message, ctx) ->
+                ctx.monitor(
+                    dead(),
+                    down -> {
+                      throw boom;
+                    })));
     ref.send("go");
     assertSame(boom, crash());
   }

@@ -70,13 +70,12 @@ class HostileThrowablesTest {
   }
 
   private static Actor<Message> obedient(ActorStyle style) {
-    return style.of(
-        (message, ctx) -> {
-          switch (message) {
-            case Message.Do(Runnable what) -> what.run();
-            case Message.Ask ask -> ctx.reply(ask, 1);
-          }
-        });
+    return style.of((message, ctx) -> {
+      switch (message) {
+        case Message.Do(Runnable what) -> what.run();
+        case Message.Ask ask -> ctx.reply(ask, 1);
+      }
+    });
   }
 
   /// The log is switched on, so the logging library calls the methods of the exception.
@@ -97,10 +96,9 @@ class HostileThrowablesTest {
   private void endsLikeAnyOther(ActorStyle style) throws Exception {
     ActorRef<Message> ref =
         system.spawn(
-            style.of(
-                (message, ctx) -> {
-                  throw new Unspeakable();
-                }));
+            style.of((message, ctx) -> {
+              throw new Unspeakable();
+            }));
     CompletableFuture<Integer> asked = ref.askAsync(new Message.Ask(), PATIENCE);
     assertTrue(ref.awaitTermination(PATIENCE));
     ExecutionException e =
@@ -121,10 +119,9 @@ class HostileThrowablesTest {
     for (int i = 0; i < 200; i++) {
       ActorRef<Message> ref = system.spawn(obedient(style).supervised(Restart.always()));
       ref.send(
-          new Message.Do(
-              () -> {
-                throw new OutOfMemoryError("on purpose");
-              }));
+          new Message.Do(() -> {
+            throw new OutOfMemoryError("on purpose");
+          }));
       assertTrue(
           ref.awaitTermination(PATIENCE),
           "the actor ends, because the runtime does not restart after this error");

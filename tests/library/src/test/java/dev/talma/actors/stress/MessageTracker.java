@@ -81,14 +81,13 @@ final class MessageTracker {
     }
     ledger.asked(id);
     CompletableFuture<Integer> answer = to.ref.askAsync(Job.of(id, dice), timeout);
-    answer.whenComplete(
-        (value, failure) -> {
-          if (failure == null) {
-            answered(id, value);
-          } else {
-            failed(id, failure, to);
-          }
-        });
+    answer.whenComplete((value, failure) -> {
+      if (failure == null) {
+        answered(id, value);
+      } else {
+        failed(id, failure, to);
+      }
+    });
     if (cancel) {
       answer.cancel(false);
     }

@@ -56,24 +56,21 @@ class ReceiveStressTest {
   void receiveAfterStopNowThrows() throws Exception {
     assertInstanceOf(
         ActorStoppingException.class,
-        met(
-            (mailbox, ctx) -> {
-              ctx.stopNow();
-              mailbox.take();
-            }));
+        met((mailbox, ctx) -> {
+          ctx.stopNow();
+          mailbox.take();
+        }));
   }
 
   @Test
   void stopNowInSelectorEndsReceive() throws Exception {
     assertInstanceOf(
         ActorStoppingException.class,
-        met(
-            (mailbox, ctx) ->
-                mailbox.receive(
-                    message -> {
-                      ctx.stopNow();
-                      return message.equals("three") ? Selection.take(message) : Selection.skip();
-                    })));
+        met((mailbox, ctx) ->
+            mailbox.receive(message -> {
+              ctx.stopNow();
+              return message.equals("three") ? Selection.take(message) : Selection.skip();
+            })));
   }
 
   @Test
@@ -82,17 +79,16 @@ class ReceiveStressTest {
     CountDownLatch allSent = new CountDownLatch(1);
     try (var system = ActorSystem.create("receive")) {
       ActorRef<String> ref =
-          system.spawn(
-              (mailbox, ctx) -> {
-                for (String message : mailbox) {
-                  allSent.await();
-                }
-                try {
-                  met.complete(mailbox.poll(Duration.ZERO));
-                } catch (ActorStoppingException e) {
-                  met.complete(e);
-                }
-              });
+          system.spawn((mailbox, ctx) -> {
+            for (String message : mailbox) {
+              allSent.await();
+            }
+            try {
+              met.complete(mailbox.poll(Duration.ZERO));
+            } catch (ActorStoppingException e) {
+              met.complete(e);
+            }
+          });
       ref.send("before");
       ref.stop();
       ref.send("after");
@@ -108,26 +104,22 @@ class ReceiveStressTest {
   void selectorCannotReceive() throws Exception {
     assertInstanceOf(
         IllegalStateException.class,
-        met(
-            (mailbox, ctx) ->
-                mailbox.receive(
-                    message -> {
-                      mailbox.poll(Duration.ZERO);
-                      return Selection.take(message);
-                    })));
+        met((mailbox, ctx) ->
+            mailbox.receive(message -> {
+              mailbox.poll(Duration.ZERO);
+              return Selection.take(message);
+            })));
   }
 
   @Test
   void selectorCannotTakeMark() throws Exception {
     assertInstanceOf(
         IllegalStateException.class,
-        met(
-            (mailbox, ctx) ->
-                mailbox.receive(
-                    message -> {
-                      mailbox.mark();
-                      return Selection.skip();
-                    })));
+        met((mailbox, ctx) ->
+            mailbox.receive(message -> {
+              mailbox.mark();
+              return Selection.skip();
+            })));
   }
 
   /// If a selector throws an exception, all messages stay in the mailbox, in their order.
@@ -136,28 +128,26 @@ class ReceiveStressTest {
     CompletableFuture<String> seen = new CompletableFuture<>();
     try (var system = ActorSystem.create("receive")) {
       ActorRef<String> ref =
-          system.spawn(
-              (mailbox, ctx) -> {
-                StringBuilder all = new StringBuilder();
-                for (String message : mailbox) {
-                  all.append(message);
-                  if (message.equals("1")) {
-                    try {
-                      mailbox.receive(
-                          m -> {
-                            if (m.equals("3")) {
-                              throw new Boom();
-                            }
-                            return Selection.skip();
-                          });
-                    } catch (Boom expected) {
-                      all.append('!');
+          system.spawn((mailbox, ctx) -> {
+            StringBuilder all = new StringBuilder();
+            for (String message : mailbox) {
+              all.append(message);
+              if (message.equals("1")) {
+                try {
+                  mailbox.receive(m -> {
+                    if (m.equals("3")) {
+                      throw new Boom();
                     }
-                  } else if (message.equals("4")) {
-                    seen.complete(all.toString());
-                  }
+                    return Selection.skip();
+                  });
+                } catch (Boom expected) {
+                  all.append('!');
                 }
-              });
+              } else if (message.equals("4")) {
+                seen.complete(all.toString());
+              }
+            }
+          });
       for (int i = 1; i <= 4; i++) {
         ref.send("" + i);
       }

@@ -76,26 +76,25 @@ class RedeliveryStressTest {
     BlockingQueue<String> handled = new LinkedBlockingQueue<>();
     try (var system = ActorSystem.create("held")) {
       system.spawn(
-          Actor.<String>handler(
-              () ->
-                  new Handler<String>() {
-                    private boolean wasHeld;
+          Actor.<String>handler(() ->
+              new Handler<String>() {
+                private boolean wasHeld;
 
-                    @Override
-                    public void init(Context<String> ctx) {
-                      ctx.schedule("tick", Duration.ZERO);
-                    }
+                @Override
+                public void init(Context<String> ctx) {
+                  ctx.schedule("tick", Duration.ZERO);
+                }
 
-                    @Override
-                    public void handle(String message, Context<String> ctx) {
-                      if (!wasHeld) {
-                        wasHeld = true;
-                        BehaviourContext.of(ctx).hold().redeliver();
-                      } else {
-                        handled.add(message);
-                      }
-                    }
-                  }));
+                @Override
+                public void handle(String message, Context<String> ctx) {
+                  if (!wasHeld) {
+                    wasHeld = true;
+                    BehaviourContext.of(ctx).hold().redeliver();
+                  } else {
+                    handled.add(message);
+                  }
+                }
+              }));
       assertEquals("tick", handled.poll(10, TimeUnit.SECONDS));
     }
   }
@@ -106,27 +105,26 @@ class RedeliveryStressTest {
     BlockingQueue<String> seen = new LinkedBlockingQueue<>();
     try (var system = ActorSystem.create("held")) {
       ActorRef<String> ref =
-          system.spawn(
-              (mailbox, ctx) -> {
-                List<Held<String>> held = new ArrayList<>();
-                BehaviourContext.of(ctx).onSignal(signal -> held.removeLast().redeliver());
-                boolean begun = false;
-                for (String message : mailbox) {
-                  if (message.equals("first") && !begun) {
-                    begun = true;
-                    held.add(BehaviourContext.of(ctx).hold());
-                    ActorRef<String> child = ctx.spawn(Actor.<String>handler(() -> (m, c) -> {}));
-                    ctx.monitor(child);
-                    child.stop();
-                    seen.add(
-                        "received "
-                            + mailbox.receive(
-                                m -> m.equals("first") ? Selection.skip() : Selection.take(m)));
-                  } else {
-                    seen.add(message);
-                  }
-                }
-              });
+          system.spawn((mailbox, ctx) -> {
+            List<Held<String>> held = new ArrayList<>();
+            BehaviourContext.of(ctx).onSignal(signal -> held.removeLast().redeliver());
+            boolean begun = false;
+            for (String message : mailbox) {
+              if (message.equals("first") && !begun) {
+                begun = true;
+                held.add(BehaviourContext.of(ctx).hold());
+                ActorRef<String> child = ctx.spawn(Actor.<String>handler(() -> (m, c) -> {}));
+                ctx.monitor(child);
+                child.stop();
+                seen.add(
+                    "received "
+                        + mailbox.receive(
+                            m -> m.equals("first") ? Selection.skip() : Selection.take(m)));
+              } else {
+                seen.add(message);
+              }
+            }
+          });
       ref.send("first");
       Await.until("the monitored actor has ended", () -> system.counters().live() == 1);
       ref.send("second");
@@ -141,17 +139,16 @@ class RedeliveryStressTest {
     BlockingQueue<String> seen = new LinkedBlockingQueue<>();
     try (var system = ActorSystem.create("held")) {
       ActorRef<String> ref =
-          system.spawn(
-              (mailbox, ctx) -> {
-                List<Held<String>> held = new ArrayList<>();
-                BehaviourContext.of(ctx).onSignal(signal -> held.removeLast().redeliver());
-                for (String message : mailbox) {
-                  held.add(BehaviourContext.of(ctx).hold());
-                  ctx.monitor(ctx.spawn(Actor.<String>handler(() -> (m, c) -> {})));
-                  ctx.children().getFirst().stop();
-                  seen.add(message + " " + mailbox.take());
-                }
-              });
+          system.spawn((mailbox, ctx) -> {
+            List<Held<String>> held = new ArrayList<>();
+            BehaviourContext.of(ctx).onSignal(signal -> held.removeLast().redeliver());
+            for (String message : mailbox) {
+              held.add(BehaviourContext.of(ctx).hold());
+              ctx.monitor(ctx.spawn(Actor.<String>handler(() -> (m, c) -> {})));
+              ctx.children().getFirst().stop();
+              seen.add(message + " " + mailbox.take());
+            }
+          });
       ref.send("again");
       assertEquals("again again", seen.poll(10, TimeUnit.SECONDS));
     }

@@ -63,15 +63,14 @@ class RestartRaceTest {
       }
       Await.until(
           "all messages are on hold", () -> system.counters().started() == 1 && ref.waiting() == 0);
-      time.onCancel.set(
-          () -> {
-            ref.kill();
-            long deadline = System.nanoTime() + 200_000_000;
-            while (ref.isAlive() && System.nanoTime() < deadline) {
-              Thread.yield();
-            }
-            buried.complete(!ref.isAlive());
-          });
+      time.onCancel.set(() -> {
+        ref.kill();
+        long deadline = System.nanoTime() + 200_000_000;
+        while (ref.isAlive() && System.nanoTime() < deadline) {
+          Thread.yield();
+        }
+        buried.complete(!ref.isAlive());
+      });
       ref.send(new Message.Crash());
       assertEquals(false, buried.get(10, TimeUnit.SECONDS), "another thread has ended the actor");
       assertTrue(ref.awaitTermination(Duration.ofSeconds(10)));

@@ -33,13 +33,12 @@ class ThreadsOfOthersTest {
     try (var system = ActorSystem.create("threads")) {
       ActorRef<String> ref =
           system.spawn(
-              Actor.<String>handler(
-                  () ->
-                      (message, ctx) -> {
-                        allSent.await();
-                        interrupted.add(Thread.currentThread().isInterrupted());
-                        Thread.currentThread().interrupt();
-                      }));
+              Actor.<String>handler(() ->
+                  (message, ctx) -> {
+                    allSent.await();
+                    interrupted.add(Thread.currentThread().isInterrupted());
+                    Thread.currentThread().interrupt();
+                  }));
       for (int i = 0; i < 200; i++) {
         ref.send("one of many, so that some are of one turn");
       }
@@ -80,11 +79,10 @@ class ThreadsOfOthersTest {
       for (int i = 0; i < 100; i++) {
         ActorRef<String> spoiler =
             system.spawn(
-                Actor.<String>handler(
-                    () ->
-                        (message, ctx) ->
-                            Thread.currentThread()
-                                .setUncaughtExceptionHandler((thread, failure) -> {})));
+                Actor.<String>handler(() ->
+                    (message, ctx) ->
+                        Thread.currentThread()
+                            .setUncaughtExceptionHandler((thread, failure) -> {})));
         ActorRef<Ping> next =
             system.spawn(Actor.<Ping>handler(() -> (ping, ctx) -> ctx.reply(ping, 1)));
         spoiler.send("go");
@@ -103,14 +101,13 @@ class ThreadsOfOthersTest {
     try (var system = ActorSystem.create("threads")) {
       ActorRef<String> owner =
           system.spawn(
-              Actor.<String>handler(
-                  () ->
-                      (message, ctx) -> {
-                        AtomicBoolean killed = new AtomicBoolean();
-                        ActorRef<String> child = ctx.spawn(born(style, killed, runs));
-                        child.kill();
-                        killed.set(true);
-                      }));
+              Actor.<String>handler(() ->
+                  (message, ctx) -> {
+                    AtomicBoolean killed = new AtomicBoolean();
+                    ActorRef<String> child = ctx.spawn(born(style, killed, runs));
+                    child.kill();
+                    killed.set(true);
+                  }));
       for (int i = 0; i < 1_000; i++) {
         owner.send("go");
       }
@@ -130,11 +127,10 @@ class ThreadsOfOthersTest {
     return switch (style) {
       case LOOP -> (mailbox, ctx) -> begin.run();
       case HANDLER ->
-          Actor.handler(
-              () -> {
-                begin.run();
-                return (message, ctx) -> {};
-              });
+          Actor.handler(() -> {
+            begin.run();
+            return (message, ctx) -> {};
+          });
     };
   }
 }

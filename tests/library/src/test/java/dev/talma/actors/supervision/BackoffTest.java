@@ -1,9 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +9,10 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.Gate;
@@ -133,11 +133,10 @@ class BackoffTest extends StyledContract {
   void standardBackoffNeverSpins() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> hopeless =
-        style.actor(
-            () -> {
-              runs.incrementAndGet();
-              throw new IllegalStateException("again and again");
-            });
+        style.actor(() -> {
+          runs.incrementAndGet();
+          throw new IllegalStateException("again and again");
+        });
     ActorRef<Cue> actor = system.spawn("hopeless", hopeless.supervised(Restart.always()));
     system.settle();
     assertEquals(2, runs.get(), "the actor restarts at once after the first crash");

@@ -1,9 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +9,10 @@ import dev.talma.AskTimeoutException;
 import dev.talma.Backoff;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.Gate;
@@ -26,10 +26,9 @@ import org.junit.jupiter.api.Test;
 @BothStyles
 class BadRequestsTest extends StyledContract {
   private static final Cue.Question BAD =
-      Cue.question(
-          (_, _) -> {
-            throw new IllegalArgumentException("a bad number");
-          });
+      Cue.question((_, _) -> {
+        throw new IllegalArgumentException("a bad number");
+      });
   private static final Consumer<ActorRef<Cue>> GOOD_ASK = Contract::settled;
   private static final Consumer<ActorRef<Cue>> BAD_ASK = BadRequestsTest::askBadly;
 

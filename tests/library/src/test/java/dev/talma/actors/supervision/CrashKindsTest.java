@@ -1,8 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +9,9 @@ import dev.talma.Backoff;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.HandledMessage;
 import dev.talma.observation.SystemEvent;
 import dev.talma.support.NeedsBareSystem;
@@ -33,10 +33,9 @@ class CrashKindsTest extends StyledContract {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(AFTER_A_SECOND));
     IllegalStateException cause = new IllegalStateException("on purpose");
     Cue crash =
-        Cue.act(
-            ctx -> {
-              throw cause;
-            });
+        Cue.act(ctx -> {
+          throw cause;
+        });
     actor.send(crash);
     system.advance(SECOND);
     actor.stop();
@@ -57,10 +56,9 @@ class CrashKindsTest extends StyledContract {
   @Tag("S-8")
   void crashAtStartReportsNoMessageType() {
     Actor<Cue> broken =
-        style.actor(
-            () -> {
-              throw new IllegalStateException("at the start");
-            });
+        style.actor(() -> {
+          throw new IllegalStateException("at the start");
+        });
     ActorRef<Cue> actor = system.spawn("actor", broken);
     assertEquals("none", system.crashes().expect(actor).messageType());
   }

@@ -1,9 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,6 +15,10 @@ import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.support.LoggedErrors;
@@ -116,11 +116,10 @@ class EscalationTest extends StyledContract {
     ActorRef<Cue> child = startChild(owner, "child", escalating("child"));
     Gate gate = system.gate("busy");
     owner.send(
-        Cue.act(
-            _ -> {
-              gate.pass();
-              journal.add("owner: done");
-            }));
+        Cue.act(_ -> {
+          gate.pass();
+          journal.add("owner: done");
+        }));
     gate.awaitArrival();
     child.send(CRASH);
     awaitEnd(child);
@@ -177,10 +176,9 @@ class EscalationTest extends StyledContract {
   void crashAtStartEscalates() {
     ActorRef<Cue> owner = restarting("owner");
     Actor<Cue> stillborn =
-        style.actor(
-            () -> {
-              throw CAUSE;
-            });
+        style.actor(() -> {
+          throw CAUSE;
+        });
     tell(owner, ctx -> ctx.spawn("child", stillborn.supervised(Supervision.escalate())));
     system.advance(SECOND);
     assertEquals(2, starts("owner"));

@@ -1,9 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,6 +18,10 @@ import dev.talma.Restart;
 import dev.talma.Selection;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
@@ -188,11 +188,10 @@ class LoopResumeTest extends Contract {
     ActorRef<Cue> actor = start("actor", resuming("actor"));
     var cause = new IOException("on purpose");
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.stopNow();
-              throw cause;
-            }));
+        Cue.act(ctx -> {
+          ctx.stopNow();
+          throw cause;
+        }));
     awaitEnd(actor);
     assertEquals(ExitReason.crashed(cause), actor.exitReason().orElseThrow());
     assertEquals(1, system.counters().crashes());
@@ -220,11 +219,10 @@ class LoopResumeTest extends Contract {
     var deferred = new CompletableFuture<ReplyTo<String>>();
     var answer =
         actor.askAsync(
-            Cue.question(
-                (asked, ctx) -> {
-                  deferred.complete(ctx.deferReply(asked));
-                  throw new IOException("after the deferral");
-                }),
+            Cue.question((asked, ctx) -> {
+              deferred.complete(ctx.deferReply(asked));
+              throw new IOException("after the deferral");
+            }),
             AGES);
     settled(actor);
     assertTrue(child.isAlive());
@@ -246,11 +244,10 @@ class LoopResumeTest extends Contract {
   void interruptOfABadMessageDoesNotReachTheNextOne() {
     ActorRef<Cue> actor = start("actor", resuming("actor"));
     actor.send(
-        Cue.act(
-            _ -> {
-              Thread.currentThread().interrupt();
-              throw new IOException("interrupted");
-            }));
+        Cue.act(_ -> {
+          Thread.currentThread().interrupt();
+          throw new IOException("interrupted");
+        }));
     boolean isInterrupted = in(actor, _ -> Thread.currentThread().isInterrupted());
     assertFalse(isInterrupted);
   }

@@ -1,9 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +13,10 @@ import dev.talma.ReplyTo;
 import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.Style;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter.Reason;
 import java.time.Duration;
@@ -42,10 +42,9 @@ class ResumeTest extends Contract {
   }
 
   private static Cue.Question crashingQuestion() {
-    return Cue.question(
-        (_, _) -> {
-          throw new IllegalStateException("on purpose");
-        });
+    return Cue.question((_, _) -> {
+      throw new IllegalStateException("on purpose");
+    });
   }
 
   private static ExitReason.Crashed crashOf(ActorRef<?> actor) {
@@ -114,11 +113,10 @@ class ResumeTest extends Contract {
     ActorRef<Cue> actor = startResuming("actor");
     AtomicInteger ticks = new AtomicInteger();
     Cue tick =
-        Cue.act(
-            _ -> {
-              ticks.incrementAndGet();
-              throw new IllegalStateException("on purpose");
-            });
+        Cue.act(_ -> {
+          ticks.incrementAndGet();
+          throw new IllegalStateException("on purpose");
+        });
     tell(
         actor,
         ctx -> {
@@ -224,15 +222,14 @@ class ResumeTest extends Contract {
         start(
             "actor",
             puppet("actor")
-                .supervised(
-                    cause -> {
-                      asked.add(cause.getMessage());
-                      return switch (cause.getMessage()) {
-                        case "resume" -> Supervision.resume();
-                        case "restart" -> Restart.upTo(1);
-                        default -> Supervision.stop();
-                      };
-                    }));
+                .supervised(cause -> {
+                  asked.add(cause.getMessage());
+                  return switch (cause.getMessage()) {
+                    case "resume" -> Supervision.resume();
+                    case "restart" -> Restart.upTo(1);
+                    default -> Supervision.stop();
+                  };
+                }));
     for (int i = 0; i < 3; i++) {
       actor.send(Cue.crash("resume"));
     }
@@ -254,18 +251,16 @@ class ResumeTest extends Contract {
             "actor",
             Style.LOOP
                 .actor(() -> new Puppet("actor", journal))
-                .supervised(
-                    cause ->
-                        cause instanceof IllegalStateException
-                            ? Restart.always()
-                            : Supervision.stop()));
+                .supervised(cause ->
+                    cause instanceof IllegalStateException
+                        ? Restart.always()
+                        : Supervision.stop()));
     actor.send(Cue.crash("on purpose"));
     settled(actor);
     actor.send(
-        Cue.act(
-            _ -> {
-              throw new Exception("another one");
-            }));
+        Cue.act(_ -> {
+          throw new Exception("another one");
+        }));
     awaitEnd(actor);
     assertEquals(1, system.counters().restarts());
   }
@@ -291,10 +286,9 @@ class ResumeTest extends Contract {
       ActorRef<Cue> throwing =
           start(
               "throwing",
-              actor.supervised(
-                  _ -> {
-                    throw new IllegalArgumentException("undecided");
-                  }));
+              actor.supervised(_ -> {
+                throw new IllegalArgumentException("undecided");
+              }));
       for (ActorRef<Cue> each : List.of(undecided, throwing)) {
         each.send(Cue.crash("on purpose"));
         awaitEnd(each);

@@ -1,10 +1,5 @@
 package dev.talma.actors.supervision;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Puppet;
-import dev.talma.actors.contract.News;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -21,6 +16,11 @@ import dev.talma.Restart;
 import dev.talma.Selection;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.News;
+import dev.talma.actors.contract.Puppet;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
@@ -164,17 +164,16 @@ class SupervisionTest extends StyledContract {
   void askerOfHeldRequestKeepsWaitingDuringRestart() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> actor =
-        style.actor(
-            () -> {
-              int run = runs.incrementAndGet();
-              return (cue, ctx) -> {
-                if (run == 1 && cue instanceof Cue.Question) {
-                  BehaviourContext.of(ctx).hold();
-                } else {
-                  new Puppet("actor", journal).handle(cue, ctx);
-                }
-              };
-            });
+        style.actor(() -> {
+          int run = runs.incrementAndGet();
+          return (cue, ctx) -> {
+            if (run == 1 && cue instanceof Cue.Question) {
+              BehaviourContext.of(ctx).hold();
+            } else {
+              new Puppet("actor", journal).handle(cue, ctx);
+            }
+          };
+        });
     ActorRef<Cue> ref = system.spawn("actor", actor.supervised(AFTER_A_SECOND));
     var answer = ref.askAsync(Cue.echo("in the second run"), AGES);
     crash(ref);
@@ -189,20 +188,19 @@ class SupervisionTest extends StyledContract {
   @Tag("S-2")
   void restartBeginsWithFreshState() {
     Actor<Cue> counting =
-        style.actor(
-            () ->
-                new Handler<>() {
-                  private int count;
+        style.actor(() ->
+            new Handler<>() {
+              private int count;
 
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                    count++;
-                    journal.add("actor: " + count);
-                    if (cue instanceof Cue.Act act) {
-                      act.deed().in(ctx);
-                    }
-                  }
-                });
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                count++;
+                journal.add("actor: " + count);
+                if (cue instanceof Cue.Act act) {
+                  act.deed().in(ctx);
+                }
+              }
+            });
     ActorRef<Cue> actor = system.spawn("actor", counting.supervised(AFTER_A_SECOND));
     actor.send(FIRST);
     actor.send(CRASH);
@@ -238,19 +236,18 @@ class SupervisionTest extends StyledContract {
   @Tag("S-4")
   void namesOfChildrenAreFreeAfterRestart() {
     Actor<Cue> parent =
-        style.actor(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void init(Context<Cue> ctx) {
-                    ctx.spawn("child", puppet("child"));
-                  }
+        style.actor(() ->
+            new Handler<>() {
+              @Override
+              public void init(Context<Cue> ctx) {
+                ctx.spawn("child", puppet("child"));
+              }
 
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                    new Puppet("parent", journal).handle(cue, ctx);
-                  }
-                });
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                new Puppet("parent", journal).handle(cue, ctx);
+              }
+            });
     ActorRef<Cue> ref = start("parent", parent.supervised(AFTER_A_SECOND));
     crash(ref);
     system.advance(SECOND);
@@ -283,28 +280,26 @@ class SupervisionTest extends StyledContract {
     ActorRef<SystemEvent> other =
         system.spawn("other", style.of((event, _) -> heard.add("the other one")));
     Actor<Object> listener =
-        style.actor(
-            () ->
-                new Handler<>() {
-                  @Override
-                  @SuppressWarnings("unchecked") // the actor takes every object
-                  public void init(Context<Object> ctx) {
-                    var _ = ctx.system().subscribe(SystemEvent.Started.class, ctx.self());
-                    var _ = ctx.system().subscribe(SystemEvent.Started.class, other);
-                    var _ =
-                        ctx.system()
-                            .onEvent(SystemEvent.Started.class, _ -> heard.add("the function"));
-                  }
+        style.actor(() ->
+            new Handler<>() {
+              @Override
+              @SuppressWarnings("unchecked") // the actor takes every object
+              public void init(Context<Object> ctx) {
+                var _ = ctx.system().subscribe(SystemEvent.Started.class, ctx.self());
+                var _ = ctx.system().subscribe(SystemEvent.Started.class, other);
+                var _ =
+                    ctx.system().onEvent(SystemEvent.Started.class, _ -> heard.add("the function"));
+              }
 
-                  @Override
-                  public void handle(Object message, Context<Object> ctx) throws Exception {
-                    if (message instanceof Gate gate) {
-                      gate.pass();
-                      throw new IllegalStateException("on purpose");
-                    }
-                    heard.add("the actor itself");
-                  }
-                });
+              @Override
+              public void handle(Object message, Context<Object> ctx) throws Exception {
+                if (message instanceof Gate gate) {
+                  gate.pass();
+                  throw new IllegalStateException("on purpose");
+                }
+                heard.add("the actor itself");
+              }
+            });
     ActorRef<Object> actor = system.spawn("listener", listener.supervised(AFTER_A_SECOND));
     system.settle();
     for (int i = 0; i < 3; i++) {
@@ -425,26 +420,25 @@ class SupervisionTest extends StyledContract {
     EventLog<SystemEvent.Crashed> crashed = system.record(SystemEvent.Crashed.class);
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> actor =
-        style.actor(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void init(Context<Cue> ctx) {
-                    if (runs.incrementAndGet() < 3) {
-                      throw new IllegalStateException("in init");
-                    }
-                  }
+        style.actor(() ->
+            new Handler<>() {
+              @Override
+              public void init(Context<Cue> ctx) {
+                if (runs.incrementAndGet() < 3) {
+                  throw new IllegalStateException("in init");
+                }
+              }
 
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                    new Puppet("actor", journal).handle(cue, ctx);
-                  }
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                new Puppet("actor", journal).handle(cue, ctx);
+              }
 
-                  @Override
-                  public void terminate(ExitReason reason, Context<Cue> ctx) {
-                    journal.add("actor cleans up");
-                  }
-                });
+              @Override
+              public void terminate(ExitReason reason, Context<Cue> ctx) {
+                journal.add("actor cleans up");
+              }
+            });
     ActorRef<Cue> ref = system.spawn("actor", actor.supervised(AFTER_A_SECOND));
     ref.send(FIRST);
     system.settle();
@@ -464,13 +458,12 @@ class SupervisionTest extends StyledContract {
   void exceptionInFactoryRestartsActor() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> actor =
-        style.actor(
-            () -> {
-              if (runs.incrementAndGet() < 3) {
-                throw new IllegalStateException("in the factory");
-              }
-              return new Puppet("actor", journal);
-            });
+        style.actor(() -> {
+          if (runs.incrementAndGet() < 3) {
+            throw new IllegalStateException("in the factory");
+          }
+          return new Puppet("actor", journal);
+        });
     ActorRef<Cue> ref = system.spawn("actor", actor.supervised(AFTER_A_SECOND));
     ref.send(FIRST);
     system.advance(SECOND);
@@ -484,10 +477,9 @@ class SupervisionTest extends StyledContract {
   void crashAtStartEndsActorWithoutSupervision() {
     ActorRef<Cue> witness = start("witness");
     Actor<Cue> stillborn =
-        style.actor(
-            () -> {
-              throw new IllegalStateException("at birth");
-            });
+        style.actor(() -> {
+          throw new IllegalStateException("at birth");
+        });
     tell(witness, ctx -> ctx.spawnMonitored("stillborn", stillborn, News::note));
     journal.awaitLine("witness: down stillborn crashed at birth");
   }
@@ -538,26 +530,24 @@ class SupervisionTest extends StyledContract {
   void handlerCleansUpWithCrashAsReason() {
     List<ExitReason> reasons = new ArrayList<>();
     Actor<Cue> actor =
-        Actor.handler(
-            () ->
-                new Handler<>() {
-                  @Override
-                  public void handle(Cue cue, Context<Cue> ctx) throws Exception {
-                    new Puppet("actor", journal).handle(cue, ctx);
-                  }
+        Actor.handler(() ->
+            new Handler<>() {
+              @Override
+              public void handle(Cue cue, Context<Cue> ctx) throws Exception {
+                new Puppet("actor", journal).handle(cue, ctx);
+              }
 
-                  @Override
-                  public void terminate(ExitReason reason, Context<Cue> ctx) {
-                    reasons.add(reason);
-                  }
-                });
+              @Override
+              public void terminate(ExitReason reason, Context<Cue> ctx) {
+                reasons.add(reason);
+              }
+            });
     ActorRef<Cue> ref = start("actor", actor.supervised(AFTER_A_SECOND));
     IllegalStateException cause = new IllegalStateException("on purpose");
     ref.send(
-        Cue.act(
-            ctx -> {
-              throw cause;
-            }));
+        Cue.act(ctx -> {
+          throw cause;
+        }));
     system.advance(SECOND);
     ref.stop();
     awaitEnd(ref);
@@ -569,11 +559,10 @@ class SupervisionTest extends StyledContract {
   void crashAfterStopNowDoesNotRestartActor() {
     ActorRef<Cue> actor = restarting("actor");
     actor.send(
-        Cue.act(
-            ctx -> {
-              ctx.stopNow();
-              throw new IllegalStateException("on purpose");
-            }));
+        Cue.act(ctx -> {
+          ctx.stopNow();
+          throw new IllegalStateException("on purpose");
+        }));
     awaitEnd(actor);
     assertEquals(0, system.counters().restarts());
   }

@@ -1,9 +1,5 @@
 package dev.talma.actors.threads;
 
-import dev.talma.actors.contract.Whisper;
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.ExitReason;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
+import dev.talma.actors.contract.Whisper;
 import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,5 @@
 package dev.talma.actors.threads;
 
-import dev.talma.actors.contract.Style;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.Contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +12,9 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.AskTimeoutException;
+import dev.talma.actors.contract.Contract;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.Style;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Await;

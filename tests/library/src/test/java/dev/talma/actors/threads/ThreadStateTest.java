@@ -1,8 +1,5 @@
 package dev.talma.actors.threads;
 
-import dev.talma.actors.contract.StyledContract;
-import dev.talma.actors.contract.Cue;
-import dev.talma.actors.contract.BothStyles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -10,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Restart;
+import dev.talma.actors.contract.BothStyles;
+import dev.talma.actors.contract.Cue;
+import dev.talma.actors.contract.StyledContract;
 import dev.talma.support.NeedsBareSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

@@ -92,18 +92,17 @@ final class Audit {
     clients
         .acknowledged
         .getOrDefault(account, Map.of())
-        .forEach(
-            (life, ranges) -> {
-              List<NumberRange> missing = NumberRange.minus(ranges, handled);
-              if (life.equals(present)) {
-                fault(account, "were acknowledged and not handled", missing);
-              } else {
-                fault(
-                    account,
-                    "were acknowledged by a former life and handled again",
-                    NumberRange.minus(ranges, missing));
-              }
-            });
+        .forEach((life, ranges) -> {
+          List<NumberRange> missing = NumberRange.minus(ranges, handled);
+          if (life.equals(present)) {
+            fault(account, "were acknowledged and not handled", missing);
+          } else {
+            fault(
+                account,
+                "were acknowledged by a former life and handled again",
+                NumberRange.minus(ranges, missing));
+          }
+        });
     List<NumberRange> known =
         NumberRange.plus(
             NumberRange.plus(clients.acknowledged(account), clients.sent(account)),

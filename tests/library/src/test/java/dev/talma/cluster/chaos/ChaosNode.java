@@ -224,9 +224,8 @@ final class ChaosNode {
       lines.add("life " + name + books.life() + " " + books.node());
       books
           .handled()
-          .forEach(
-              (client, ranges) ->
-                  lines.add("handled " + name + client + " " + NumberRange.text(ranges)));
+          .forEach((client, ranges) ->
+              lines.add("handled " + name + client + " " + NumberRange.text(ranges)));
       books.faults().forEach(fault -> lines.add("fault " + name + fault));
     }
     return lines;

@@ -149,9 +149,8 @@ final class Client {
     List<String> lines = new ArrayList<>();
     for (Account account : accounts) {
       String to = account.name + " " + id + " ";
-      account.acknowledged.forEach(
-          (life, ranges) ->
-              lines.add("acknowledged " + to + life + " " + NumberRange.text(ranges)));
+      account.acknowledged.forEach((life, ranges) ->
+          lines.add("acknowledged " + to + life + " " + NumberRange.text(ranges)));
       account.failed.forEach(
           (why, ranges) -> lines.add("failed " + to + why + " " + NumberRange.text(ranges)));
       lines.add("sent " + to + NumberRange.text(account.sent));

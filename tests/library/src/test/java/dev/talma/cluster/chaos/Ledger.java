@@ -115,9 +115,8 @@ final class Ledger {
     Map<String, Long> failures = new HashMap<>();
     failed
         .values()
-        .forEach(
-            parts ->
-                parts.forEach((why, r) -> failures.merge(why, NumberRange.count(r), Long::sum)));
+        .forEach(parts ->
+            parts.forEach((why, r) -> failures.merge(why, NumberRange.count(r), Long::sum)));
     Set<String> clients = new TreeSet<>();
     accounts().forEach(account -> clients.add(account.client()));
     return "%d clients, %d acknowledged, %d sent without an answer, failed %s"

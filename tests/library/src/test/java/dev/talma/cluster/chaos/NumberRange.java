@@ -80,9 +80,8 @@ record NumberRange(long from, long to) {
         ? List.of()
         : Stream.of(text.split(",", -1))
             .map(part -> part.split("-", -1))
-            .map(
-                ends ->
-                    new NumberRange(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+            .map(ends ->
+                new NumberRange(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
             .toList();
   }
 }

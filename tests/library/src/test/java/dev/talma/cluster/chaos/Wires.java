@@ -65,14 +65,13 @@ final class Wires implements AutoCloseable {
     proxies.add(proxy);
     Link link = link(from, to);
     var target = new InetSocketAddress(address(to, to), PORT);
-    Link.start(
-        () -> {
-          while (true) {
-            Socket socket = proxy.accept();
-            link.awaitSound(from, socket);
-            Link.start(() -> link.connect(from, socket.getInputStream(), socket, to, target));
-          }
-        });
+    Link.start(() -> {
+      while (true) {
+        Socket socket = proxy.accept();
+        link.awaitSound(from, socket);
+        Link.start(() -> link.connect(from, socket.getInputStream(), socket, to, target));
+      }
+    });
   }
 
   /// {@return the address at which one node reaches another node, or itself}

@@ -62,14 +62,13 @@ class ExhaustedPoolTest {
               AtomicInteger holders = new AtomicInteger();
               for (int i = 0; i < 3 * SIZE; i++) {
                 var _ =
-                    requests.submit(
-                        () -> {
-                          try (Connection _ = pool.getConnection()) {
-                            holders.incrementAndGet();
-                            end.await();
-                            return true;
-                          }
-                        });
+                    requests.submit(() -> {
+                      try (Connection _ = pool.getConnection()) {
+                        holders.incrementAndGet();
+                        end.await();
+                        return true;
+                      }
+                    });
               }
               Await.until(
                   "the program has the whole pool",

@@ -67,14 +67,13 @@ class JvmExitTest {
     var database = new PGSimpleDataSource();
     database.setUrl(url);
     database.setUser("postgres");
-    return Cluster.join(
-        c ->
-            c.withNode(name)
-                .withBind("127.0.0.1", 0)
-                .withTiming(Timing.wan())
-                .withLeaveTimeout(leaveTimeout)
-                .withPostgres(database)
-                .withTypes(CART));
+    return Cluster.join(c ->
+        c.withNode(name)
+            .withBind("127.0.0.1", 0)
+            .withTiming(Timing.wan())
+            .withLeaveTimeout(leaveTimeout)
+            .withPostgres(database)
+            .withTypes(CART));
   }
 
   private static List<Integer> addToAll(Cluster node, int more) {
@@ -158,12 +157,11 @@ class JvmExitTest {
       ActorSystem system = ActorSystem.create("batch");
       ActorRef<Integer> writer =
           system.spawn(
-              Actor.handler(
-                  () ->
-                      (row, _) -> {
-                        exits.await();
-                        IO.println("row " + row);
-                      }));
+              Actor.handler(() ->
+                  (row, _) -> {
+                    exits.await();
+                    IO.println("row " + row);
+                  }));
       IntStream.range(0, 2_000).forEach(writer::send);
       if (args.length > 0) {
         system.spawn(Actor.<String>handler(() -> (_, _) -> System.exit(0))).send("exit");

@@ -75,13 +75,12 @@ public final class Nodes implements AutoCloseable {
   Cluster client(ActorType<?>... types) {
     String seed = running.getLast().address().toString();
     Cluster client =
-        Cluster.join(
-            s ->
-                s.withNode("client")
-                    .withClient()
-                    .withSeeds(seed)
-                    .withTiming(Timing.local())
-                    .withTypes(types));
+        Cluster.join(s ->
+            s.withNode("client")
+                .withClient()
+                .withSeeds(seed)
+                .withTiming(Timing.local())
+                .withTypes(types));
     clients.add(client);
     return client;
   }

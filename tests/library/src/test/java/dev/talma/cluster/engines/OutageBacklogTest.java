@@ -206,14 +206,13 @@ class OutageBacklogTest {
     var sent = new AtomicInteger();
     ActorRef<Integer> reader =
         node.spawn(
-            Actor.handler(
-                () ->
-                    (lines, _) -> {
-                      while (sent.get() < lines) {
-                        writer.send(new Line(sent.get(), text));
-                        sent.incrementAndGet();
-                      }
-                    }));
+            Actor.handler(() ->
+                (lines, _) -> {
+                  while (sent.get() < lines) {
+                    writer.send(new Line(sent.get(), text));
+                    sent.incrementAndGet();
+                  }
+                }));
     beginOutage(count);
 
     reader.send(MAX_MESSAGES);

@@ -70,11 +70,10 @@ class PostgresBadDaysTest {
         LONG,
         () ->
             nodes.all().stream()
-                .allMatch(
-                    node ->
-                        node.isReady()
-                            && problems(node, Kind.UNREACHABLE_NODE).isEmpty()
-                            && problems(node, Kind.NO_QUORUM).isEmpty()));
+                .allMatch(node ->
+                    node.isReady()
+                        && problems(node, Kind.UNREACHABLE_NODE).isEmpty()
+                        && problems(node, Kind.NO_QUORUM).isEmpty()));
   }
 
   /// The node on the copy even has the name of a member.
@@ -110,10 +109,9 @@ class PostgresBadDaysTest {
         LONG,
         () ->
             log.messages().stream()
-                .anyMatch(
-                    line ->
-                        line.startsWith(about.id().toString())
-                            && line.contains(by.id() + ", stays apart")));
+                .anyMatch(line ->
+                    line.startsWith(about.id().toString())
+                        && line.contains(by.id() + ", stays apart")));
   }
 
   @Test

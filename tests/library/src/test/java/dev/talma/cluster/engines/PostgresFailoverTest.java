@@ -191,20 +191,18 @@ class PostgresFailoverTest {
       pools.add(pool);
       types.add(receipts(pool));
       Cluster _ =
-          nodes.join(
-              node ->
-                  node.withPostgres(pool)
-                      .withTypes(accounts, types.getLast().actors())
-                      .withSystem(s -> s.withStore(Stores.postgres(pool))));
+          nodes.join(node ->
+              node.withPostgres(pool)
+                  .withTypes(accounts, types.getLast().actors())
+                  .withSystem(s -> s.withStore(Stores.postgres(pool))));
       nodes.awaitMembers();
     }
     nodes.awaitEndOfMoves();
     return IntStream.range(0, CLIENTS)
-        .mapToObj(
-            i ->
-                CompletableFuture.runAsync(
-                    () -> transferUntilOver(nodes.get(i % 2), types.get(i % 2), confirmed.get(i)),
-                    Thread::startVirtualThread))
+        .mapToObj(i ->
+            CompletableFuture.runAsync(
+                () -> transferUntilOver(nodes.get(i % 2), types.get(i % 2), confirmed.get(i)),
+                Thread::startVirtualThread))
         .toList();
   }
 

@@ -16,10 +16,9 @@ class FailedJoinTest {
     assertThrows(
         IllegalArgumentException.class,
         () ->
-            Cluster.join(
-                c ->
-                    c.withBind("0.0.0.0", 0) // this address needs TLS
-                        .withSystem(s -> s.withStore(Stores.sqlite(file)))));
+            Cluster.join(c ->
+                c.withBind("0.0.0.0", 0) // this address needs TLS
+                    .withSystem(s -> s.withStore(Stores.sqlite(file)))));
     assertDoesNotThrow(() -> Stores.sqlite(file).close());
   }
 }

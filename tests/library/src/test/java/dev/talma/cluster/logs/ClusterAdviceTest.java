@@ -143,16 +143,14 @@ class ClusterAdviceTest {
     String[] seeds = ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
     List<Cluster> nodes =
         Stream.of(0, 1)
-            .map(
-                i ->
-                    Cluster.join(
-                        c ->
-                            c.withNode("node-" + i)
-                                .withBind("127.0.0.1", ports.get(i))
-                                .withSeeds(seeds)
-                                .withSystem(s -> s.withAskTimeout(Duration.ofSeconds(10)))
-                                .withLeaveTimeout(Duration.ofSeconds(1))
-                                .withTypes(FORGETFUL)))
+            .map(i ->
+                Cluster.join(c ->
+                    c.withNode("node-" + i)
+                        .withBind("127.0.0.1", ports.get(i))
+                        .withSeeds(seeds)
+                        .withSystem(s -> s.withAskTimeout(Duration.ofSeconds(10)))
+                        .withLeaveTimeout(Duration.ofSeconds(1))
+                        .withTypes(FORGETFUL)))
             .toList();
     try (Cluster node = nodes.getFirst();
         Cluster other = nodes.getLast()) {

@@ -161,12 +161,11 @@ class ClusterLogTest {
     CountDownLatch busy = new CountDownLatch(COUNT);
     CountDownLatch end = new CountDownLatch(1);
     Actor<Account> works =
-        Actor.handler(
-            () ->
-                (_, _) -> {
-                  busy.countDown();
-                  end.await();
-                });
+        Actor.handler(() ->
+            (_, _) -> {
+              busy.countDown();
+              end.await();
+            });
     ActorType<Account> type =
         ActorType.of("busy", Account.class, () -> works).withConstantInitialState();
     UnaryOperator<ClusterSettings> settings =

@@ -68,11 +68,10 @@ class SeedLogTest {
   }
 
   private static Cluster node(String name, Address... seeds) {
-    return Cluster.join(
-        s -> {
-          var settings = s.withNode(name).withTiming(Timing.local());
-          return seeds.length == 0 ? settings : settings.withSeeds(seeds[0].toString());
-        });
+    return Cluster.join(s -> {
+      var settings = s.withNode(name).withTiming(Timing.local());
+      return seeds.length == 0 ? settings : settings.withSeeds(seeds[0].toString());
+    });
   }
 
   @Test

@@ -85,20 +85,19 @@ class AlteredStateTest {
             "shop",
             Save.class,
             () ->
-                Actor.<Save>handler(
-                    () ->
-                        new Handler<>() {
-                          @Override
-                          public void init(Context<Save> ctx) {
-                            var _ = ctx.saved(Object.class);
-                          }
+                Actor.<Save>handler(() ->
+                    new Handler<>() {
+                      @Override
+                      public void init(Context<Save> ctx) {
+                        var _ = ctx.saved(Object.class);
+                      }
 
-                          @Override
-                          public void handle(Save save, Context<Save> ctx) {
-                            code.accept(ctx);
-                            ctx.reply(save, true);
-                          }
-                        }))
+                      @Override
+                      public void handle(Save save, Context<Save> ctx) {
+                        code.accept(ctx);
+                        ctx.reply(save, true);
+                      }
+                    }))
         .withState(state);
   }
 

@@ -179,14 +179,13 @@ class AskThroughClosingNodeTest {
         (dock, ctx) -> {
           ReplyTo<Integer> reply = ctx.deferReply(dock);
           ActorRef<Dock> vehicle = vehicle(ctx);
-          Thread.startVirtualThread(
-              () -> {
-                try {
-                  reply.reply(vehicle.ask(dock));
-                } catch (AskException failure) {
-                  reply.fail(failure);
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            try {
+              reply.reply(vehicle.ask(dock));
+            } catch (AskException failure) {
+              reply.fail(failure);
+            }
+          });
         };
     assertInstanceOf(TargetStoppedException.class, failureOf(acrossShutdown(this::ask)));
   }

@@ -127,11 +127,10 @@ final class BusyPatterns {
     return type(
         "sensor",
         _ -> {},
-        atBegin(
-            ctx ->
-                ctx.<String>async(
-                    answer::get,
-                    it -> it instanceof TaskResult.Success ? DONE : new Event("failed: " + it))));
+        atBegin(ctx ->
+            ctx.<String>async(
+                answer::get,
+                it -> it instanceof TaskResult.Success ? DONE : new Event("failed: " + it))));
   }
 
   private Rule steps(ActorType<Message> second) {

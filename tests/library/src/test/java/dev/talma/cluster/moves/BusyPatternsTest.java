@@ -330,12 +330,11 @@ class BusyPatternsTest {
     try (var admin = TestPostgres.newSchema().getConnection();
         var sql = admin.createStatement();
         var node =
-            Cluster.join(
-                c ->
-                    c.withNode("a")
-                        .withRoles("worker")
-                        .withPostgres(database)
-                        .withTypes(order, sensor))) {
+            Cluster.join(c ->
+                c.withNode("a")
+                    .withRoles("worker")
+                    .withPostgres(database)
+                    .withTypes(order, sensor))) {
       source.complete(node.spawn(patterns.bank.factory().apply("1")));
       var paying = begin(node, order, "1");
       var measuring = begin(node, sensor, "1");

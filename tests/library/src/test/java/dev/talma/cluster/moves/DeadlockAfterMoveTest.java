@@ -155,13 +155,12 @@ class DeadlockAfterMoveTest {
 
   /// Waits until the actor moves or stops.
   private void leaveAllInMailbox(Mailbox<Seller> mailbox) {
-    mailbox.receive(
-        message -> {
-          if (message instanceof Quote) {
-            hasArrived.complete(true);
-          }
-          return Selection.skip();
-        });
+    mailbox.receive(message -> {
+      if (message instanceof Quote) {
+        hasArrived.complete(true);
+      }
+      return Selection.skip();
+    });
   }
 
   private static Quote takeQuote(Mailbox<Seller> mailbox) {

@@ -63,11 +63,8 @@ class KillOnLeavingNodeTest {
           PATIENCE,
           () ->
               others.stream()
-                  .allMatch(
-                      it ->
-                          it.owner(carts, name)
-                              .filter(o -> !o.id().equals(leaves.id()))
-                              .isPresent()));
+                  .allMatch(it ->
+                      it.owner(carts, name).filter(o -> !o.id().equals(leaves.id())).isPresent()));
       Cluster killer =
           others.stream().filter(it -> owns(it, name) == isFromOwner).findFirst().orElseThrow();
       killer.actor(carts, name).kill();

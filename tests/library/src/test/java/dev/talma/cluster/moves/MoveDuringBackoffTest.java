@@ -32,19 +32,18 @@ class MoveDuringBackoffTest {
           throw new IllegalStateException("planned at " + mailbox.take());
         };
     Actor<Crash> handler =
-        Actor.handler(
-            () ->
-                new Handler<Crash>() {
-                  @Override
-                  public void init(Context<Crash> ctx) {
-                    hosts.add(ctx.system().name());
-                  }
+        Actor.handler(() ->
+            new Handler<Crash>() {
+              @Override
+              public void init(Context<Crash> ctx) {
+                hosts.add(ctx.system().name());
+              }
 
-                  @Override
-                  public void handle(Crash crash, Context<Crash> ctx) {
-                    throw new IllegalStateException("planned");
-                  }
-                });
+              @Override
+              public void handle(Crash crash, Context<Crash> ctx) {
+                throw new IllegalStateException("planned");
+              }
+            });
     var restart = Restart.always().backoff(Backoff.fixed(Duration.ofSeconds(10)));
     ActorType<Crash> type =
         ActorType.of("follower", Crash.class, () -> (isLoop ? loop : handler).supervised(restart))

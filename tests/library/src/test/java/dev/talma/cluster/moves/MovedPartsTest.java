@@ -413,11 +413,10 @@ class MovedPartsTest {
             if (message instanceof Begin order) {
               ctx.schedule(new Note("late"), Duration.ofSeconds(1));
               ctx.reply(order, 0);
-              mailbox.receive(
-                  _ -> {
-                    skips.incrementAndGet();
-                    return Selection.skip();
-                  });
+              mailbox.receive(_ -> {
+                skips.incrementAndGet();
+                return Selection.skip();
+              });
             } else if (message instanceof Count count) {
               ctx.reply(count, 1);
             }

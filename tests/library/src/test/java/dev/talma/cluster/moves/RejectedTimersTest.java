@@ -142,16 +142,13 @@ class RejectedTimersTest {
             "escalate",
             Supervision.escalate());
     List<ActorType<Cart>> types = new ArrayList<>();
-    styles.forEach(
-        (style, code) ->
-            supervisions.forEach(
-                (name, it) ->
-                    types.add(
-                        type(style + "-" + name, () -> code.get().supervised(it))
-                            .withState(Integer.class))));
-    styles.forEach(
-        (style, code) ->
-            types.add(type(style + "-durable", code).withState(Integer.class).durable()));
+    styles.forEach((style, code) ->
+        supervisions.forEach((name, it) ->
+            types.add(
+                type(style + "-" + name, () -> code.get().supervised(it))
+                    .withState(Integer.class))));
+    styles.forEach((style, code) ->
+        types.add(type(style + "-durable", code).withState(Integer.class).durable()));
     try (var cluster = new Deploys(1, types)) {
       for (var type : types) {
         ActorRef<Cart> cart = cluster.caller().actor(type, "1");

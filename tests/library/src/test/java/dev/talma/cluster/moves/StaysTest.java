@@ -73,12 +73,11 @@ class StaysTest {
             PATIENCE,
             () ->
                 all.stream()
-                    .filter(
-                        it ->
-                            caller
-                                .owner(type, it.name())
-                                .filter(owner -> owner.id().equals(next.id()))
-                                .isPresent())
+                    .filter(it ->
+                        caller
+                            .owner(type, it.name())
+                            .filter(owner -> owner.id().equals(next.id()))
+                            .isPresent())
                     .limit(count)
                     .toList(),
             it -> it.size() == count);

@@ -64,13 +64,12 @@ final class WarmingNode {
     run(Start.valueOf(args[0]), settings(args[1], Integer.parseInt(args[2]), args[3]));
 
     // Talma's shared threads end only when all systems and all ports are closed.
-    Await.untilPasses(
-        () ->
-            assertEquals(
-                List.of(),
-                Thread.getAllStackTraces().keySet().stream()
-                    .filter(it -> it.getName().startsWith("talma"))
-                    .toList()));
+    Await.untilPasses(() ->
+        assertEquals(
+            List.of(),
+            Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> it.getName().startsWith("talma"))
+                .toList()));
     Await.untilPasses(() -> assertEquals(List.of(), virtualThreadsOfTalma()));
     root.detachAppender(log);
     List<ILoggingEvent> events = List.copyOf(log.list);

@@ -178,13 +178,12 @@ final class ActorDay {
         0,
         failures.size(),
         () -> "good requests have failed: " + failures.getFirst().exceptionNow());
-    Await.untilPasses(
-        () -> {
-          actor.judge(system, handled);
-          assertEquals(0, waiting(system.snapshot()), "waiting messages");
-          assertEquals(0, system.parkedWork().count(), "parked work");
-          assertEquals(List.of(), system.problems().now());
-        });
+    Await.untilPasses(() -> {
+      actor.judge(system, handled);
+      assertEquals(0, waiting(system.snapshot()), "waiting messages");
+      assertEquals(0, system.parkedWork().count(), "parked work");
+      assertEquals(List.of(), system.problems().now());
+    });
   }
 
   private static long waiting(ActorSnapshot actor) {

@@ -326,12 +326,9 @@ enum ActorProgram {
     @Override
     void judge(ActorSystem system, List<Integer> handled) {
       countByName(handled)
-          .forEach(
-              (name, count) ->
-                  assertEquals(
-                      count,
-                      number(system.actor(users, name), create(USER + "CountSessions")),
-                      name));
+          .forEach((name, count) ->
+              assertEquals(
+                  count, number(system.actor(users, name), create(USER + "CountSessions")), name));
     }
   }
 }

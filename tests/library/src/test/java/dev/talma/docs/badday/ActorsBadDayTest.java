@@ -18,11 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ActorsBadDayTest {
   static Stream<Arguments> table() {
     return Stream.of(ActorProgram.values())
-        .flatMap(
-            program ->
-                Stream.of(ActorDay.Trouble.values())
-                    .filter(program::meets)
-                    .map(trouble -> Arguments.of(program, trouble)));
+        .flatMap(program ->
+            Stream.of(ActorDay.Trouble.values())
+                .filter(program::meets)
+                .map(trouble -> Arguments.of(program, trouble)));
   }
 
   @ParameterizedTest(name = "{0}: {1}")

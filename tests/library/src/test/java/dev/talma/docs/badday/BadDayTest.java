@@ -23,11 +23,10 @@ class BadDayTest {
   static Stream<Arguments> table() {
     return Stream.of(Program.values())
         .filter(it -> !it.isControl())
-        .flatMap(
-            program ->
-                Stream.of(Event.values())
-                    .filter(program::meets)
-                    .map(event -> Arguments.of(program, event)));
+        .flatMap(program ->
+            Stream.of(Event.values())
+                .filter(program::meets)
+                .map(event -> Arguments.of(program, event)));
   }
 
   @Tag("WF-39")

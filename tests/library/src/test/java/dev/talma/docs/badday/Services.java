@@ -131,11 +131,10 @@ final class Services {
         .noneMatch(it -> it.customer.equals(customerOf(order)) && !it.state.equals("DECLINED"))) {
       throw new UnknownPaymentException();
     }
-    byKey.replaceAll(
-        (_, it) ->
-            it.equals(new Effect(customerOf(order), "PAID"))
-                ? new Effect(it.customer, "REFUNDED")
-                : it);
+    byKey.replaceAll((_, it) ->
+        it.equals(new Effect(customerOf(order), "PAID"))
+            ? new Effect(it.customer, "REFUNDED")
+            : it);
   }
 
   static boolean isSoldOut(String customer) {

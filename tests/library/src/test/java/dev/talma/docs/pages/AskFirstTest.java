@@ -36,15 +36,14 @@ class AskFirstTest {
           "tariff",
           FeeFor.class,
           () ->
-              Actor.handler(
-                  () ->
-                      (ask, ctx) -> {
-                        if (ask.cents() == REFUSED) {
-                          ctx.fail(ask, new IllegalStateException("no tariff"));
-                        } else {
-                          ctx.reply(ask, 1L);
-                        }
-                      }));
+              Actor.handler(() ->
+                  (ask, ctx) -> {
+                    if (ask.cents() == REFUSED) {
+                      ctx.fail(ask, new IllegalStateException("no tariff"));
+                    } else {
+                      ctx.reply(ask, 1L);
+                    }
+                  }));
 
   static final ActorType<Wallet> WALLET =
       ActorType.of("wallet", Wallet.class, () -> wallet().supervised(Restart.always()))

@@ -166,12 +166,11 @@ class DataPagesTest {
       var reservation = reservations.on(system, id).start(connection, "tea");
       connection.setAutoCommit(true);
       assertEquals(1, reservation.result(Duration.ofSeconds(30)));
-      Await.untilPasses(
-          () -> {
-            List<String> open = system.find(ORDER, STATUS, "OPEN", "", 100);
-            assertEquals(List.of(id), open);
-            assertEquals(WorkflowStatus.Phase.DONE, reservations.on(system, id).status().phase());
-          });
+      Await.untilPasses(() -> {
+        List<String> open = system.find(ORDER, STATUS, "OPEN", "", 100);
+        assertEquals(List.of(id), open);
+        assertEquals(WorkflowStatus.Phase.DONE, reservations.on(system, id).status().phase());
+      });
 
       system.actor(ORDER, id).ask(new Order.Pay());
       List<Event<OrderEvent>> history = system.events(ORDER, OrderEvent.class, "4711", 0, 100);
@@ -185,14 +184,13 @@ class DataPagesTest {
       try (ResultSet row = sql.executeQuery("select group_concat(line) from notes")) {
         assertEquals("order 4711,reserved tea,4711 Paid[amount=30]", row.getString(1));
       }
-      Await.untilPasses(
-          () -> {
-            List<String> page = system.names(ORDER, "", 100);
-            List<String> next = system.names(ORDER, page.getLast(), 100);
-            assertEquals(List.of(id), page);
-            assertEquals(List.of(id), system.names(INVOICE, "", 100));
-            assertEquals(List.of(), next);
-          });
+      Await.untilPasses(() -> {
+        List<String> page = system.names(ORDER, "", 100);
+        List<String> next = system.names(ORDER, page.getLast(), 100);
+        assertEquals(List.of(id), page);
+        assertEquals(List.of(id), system.names(INVOICE, "", 100));
+        assertEquals(List.of(), next);
+      });
     }
   }
 
@@ -200,13 +198,12 @@ class DataPagesTest {
   void subscriberGetsPrice() {
     try (TestSystem system = TestSystem.create("market")) {
       Probe<Object> probe = system.probe();
-      system.<Seen>spawn(
-          (mailbox, ctx) -> {
-            PRICES.on(ctx.system(), "gold").subscribe(ctx, Seen::new);
-            for (Seen seen : mailbox) {
-              probe.ref().send(seen);
-            }
-          });
+      system.<Seen>spawn((mailbox, ctx) -> {
+        PRICES.on(ctx.system(), "gold").subscribe(ctx, Seen::new);
+        for (Seen seen : mailbox) {
+          probe.ref().send(seen);
+        }
+      });
       system.settle();
       PRICES.on(system, "gold").publish(new Price(2_650));
       probe.expect(new Seen(new Price(2_650)));

@@ -187,10 +187,9 @@ class EndingsTableTest {
           PATIENCE,
           () ->
               leaving.snapshot().children().stream()
-                  .anyMatch(
-                      it ->
-                          it.path().equals(actor.path())
-                              && it.state() == ActorSnapshot.State.STOPPING));
+                  .anyMatch(it ->
+                      it.path().equals(actor.path())
+                          && it.state() == ActorSnapshot.State.STOPPING));
       blocked.open();
       shutdown.join();
       return outcome(actor);

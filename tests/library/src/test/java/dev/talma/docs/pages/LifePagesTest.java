@@ -105,15 +105,13 @@ class LifePagesTest {
 
     Actor<Line> patient =
         printing(printer)
-            .supervised(
-                cause ->
-                    switch (cause) {
-                      case IOException _ ->
-                          Restart.always()
-                              .backoff(
-                                  Backoff.between(Duration.ofMillis(10), Duration.ofSeconds(30)));
-                      default -> Supervision.stop();
-                    });
+            .supervised(cause ->
+                switch (cause) {
+                  case IOException _ ->
+                      Restart.always()
+                          .backoff(Backoff.between(Duration.ofMillis(10), Duration.ofSeconds(30)));
+                  default -> Supervision.stop();
+                });
 
     ActorRef<Line> ref = system.spawn("printer", patient);
     ref.send(new Line(""));
@@ -126,11 +124,10 @@ class LifePagesTest {
     Printer printer = printer(paper.ref());
 
     Actor<Void> office =
-        Actor.parent(
-            ctx -> {
-              ctx.spawn("letters", printing(printer).supervised(Restart.upTo(3)));
-              ctx.spawn("invoices", printing(printer).supervised(Supervision.escalate()));
-            });
+        Actor.parent(ctx -> {
+          ctx.spawn("letters", printing(printer).supervised(Restart.upTo(3)));
+          ctx.spawn("invoices", printing(printer).supervised(Supervision.escalate()));
+        });
     ActorRef<Void> ref = system.spawn("office", office.supervised(Restart.always()));
 
     system.settle();

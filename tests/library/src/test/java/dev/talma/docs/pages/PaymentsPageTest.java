@@ -83,12 +83,11 @@ class PaymentsPageTest {
             String.class,
             key -> provider.create(key, flow.name(), cents),
             CALL.withKeyLife(Duration.ofHours(24))
-                .<String>withUndo(
-                    (key, created) -> {
-                      if (created.isPresent()) {
-                        takeBack(provider, key + "-" + flow.attempt().number(), created.get());
-                      }
-                    }));
+                .<String>withUndo((key, created) -> {
+                  if (created.isPresent()) {
+                    takeBack(provider, key + "-" + flow.attempt().number(), created.get());
+                  }
+                }));
     flow.run(
         "confirm",
         key -> {
@@ -177,10 +176,9 @@ class PaymentsPageTest {
         "shop",
         test ->
             test.withTime(time)
-                .withSystem(
-                    s ->
-                        s.withStore(new MemoryStore())
-                            .withTypes(payments.actors(), PROVIDER.actors())));
+                .withSystem(s ->
+                    s.withStore(new MemoryStore())
+                        .withTypes(payments.actors(), PROVIDER.actors())));
   }
 
   private WorkflowHandle<Long, String> start(ActorSystem system) {

@@ -53,13 +53,12 @@ class RecipesPageTest {
     int[] failures = {2};
     ActorRef<Mail> sender =
         system.spawn(
-            sender(
-                text -> {
-                  if (failures[0]-- > 0) {
-                    throw new IOException("busy");
-                  }
-                  target.send(text);
-                }));
+            sender(text -> {
+              if (failures[0]-- > 0) {
+                throw new IOException("busy");
+              }
+              target.send(text);
+            }));
     sender.send(new Mail("hello", 0));
     system.advance(Duration.ofSeconds(3));
     sent.expect("hello");
@@ -128,14 +127,13 @@ class RecipesPageTest {
   record Resize(String picture) implements Request<Resize, String> {}
 
   static Actor<Resize> worker() {
-    return Actor.handler(
-        () ->
-            (job, ctx) -> {
-              if (job.picture().isEmpty()) {
-                throw new IllegalArgumentException("no picture");
-              }
-              ctx.reply(job, job.picture() + " 200x200");
-            });
+    return Actor.handler(() ->
+        (job, ctx) -> {
+          if (job.picture().isEmpty()) {
+            throw new IllegalArgumentException("no picture");
+          }
+          ctx.reply(job, job.picture() + " 200x200");
+        });
   }
 
   @Test

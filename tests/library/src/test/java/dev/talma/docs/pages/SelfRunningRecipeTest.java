@@ -86,14 +86,13 @@ class SelfRunningRecipeTest {
     Simulation.defaults()
         .withSeeds(10)
         .withFaults(3, 4)
-        .check(
-            trial -> {
-              trial.start(new MemoryStore(), type);
-              trial.submit(system -> system.actor(type, "final").ask(new Match.Played()));
-              trial.sleep(Duration.ofMinutes(2)); // no message may wake the match meanwhile
-              int played = trial.settle().actor(type, "final").ask(new Match.Played());
-              assertEquals(Game.LENGTH, played);
-            });
+        .check(trial -> {
+          trial.start(new MemoryStore(), type);
+          trial.submit(system -> system.actor(type, "final").ask(new Match.Played()));
+          trial.sleep(Duration.ofMinutes(2)); // no message may wake the match meanwhile
+          int played = trial.settle().actor(type, "final").ask(new Match.Played());
+          assertEquals(Game.LENGTH, played);
+        });
   }
 
   @Test

@@ -87,9 +87,8 @@ public final class Story implements AutoCloseable {
   // --- the ledger
 
   public synchronized void record(String key, String text) {
-    assertDoesNotThrow(
-        () ->
-            Files.writeString(folder.resolve("ledger"), key + "\t" + text + "\n", CREATE, APPEND));
+    assertDoesNotThrow(() ->
+        Files.writeString(folder.resolve("ledger"), key + "\t" + text + "\n", CREATE, APPEND));
   }
 
   /// {@return the first text of each key}

@@ -57,16 +57,13 @@ class NodesWithoutEngineTest extends Service {
   private Cluster join(String name, UnaryOperator<ClusterSettings> change)
       throws InterruptedException {
     nodes.add(
-        Cluster.join(
-            c ->
-                change.apply(
-                    c.withNode(name)
-                        .withTiming(Timing.lan().withLease(Duration.ofSeconds(15)))
-                        .withTypes(order.actors())
-                        .withSystem(
-                            s ->
-                                settings.apply(
-                                    s.withStore(newStore()).withAskTimeout(PATIENCE))))));
+        Cluster.join(c ->
+            change.apply(
+                c.withNode(name)
+                    .withTiming(Timing.lan().withLease(Duration.ofSeconds(15)))
+                    .withTypes(order.actors())
+                    .withSystem(
+                        s -> settings.apply(s.withStore(newStore()).withAskTimeout(PATIENCE))))));
     assertTrue(nodes.getLast().awaitReady(PATIENCE));
     return nodes.getLast();
   }

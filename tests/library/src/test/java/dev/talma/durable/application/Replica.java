@@ -64,22 +64,20 @@ final class Replica {
                     .withTypes(orders.actors(), BANK.actors())
                     .withAskTimeout(Service.PATIENCE))) {
       var load =
-          new FutureTask<>(
-              () -> {
-                while (!stop.await(50, TimeUnit.MILLISECONDS)) {
-                  int number =
-                      Integer.parseInt(Service.sql(source, "select nextval('number')").getFirst());
-                  orders.on(system, "o" + number).start(number);
-                  for (int earlier = Math.max(1, number - 3); earlier < number; earlier++) {
-                    call(orders.on(system, "o" + earlier).start(earlier), number);
-                  }
-                  int oldest = Math.max(1, number - 5); // its end paces the load
-                  assertEquals(
-                      oldest,
-                      orders.on(system, "o" + oldest).start(oldest).result(Service.PATIENCE));
-                }
-                return true;
-              });
+          new FutureTask<>(() -> {
+            while (!stop.await(50, TimeUnit.MILLISECONDS)) {
+              int number =
+                  Integer.parseInt(Service.sql(source, "select nextval('number')").getFirst());
+              orders.on(system, "o" + number).start(number);
+              for (int earlier = Math.max(1, number - 3); earlier < number; earlier++) {
+                call(orders.on(system, "o" + earlier).start(earlier), number);
+              }
+              int oldest = Math.max(1, number - 5); // its end paces the load
+              assertEquals(
+                  oldest, orders.on(system, "o" + oldest).start(oldest).result(Service.PATIENCE));
+            }
+            return true;
+          });
       Thread.ofPlatform().start(load);
       System.in.readAllBytes();
       stop.countDown();

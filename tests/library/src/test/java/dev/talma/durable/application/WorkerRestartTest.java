@@ -48,11 +48,10 @@ class WorkerRestartTest {
         1,
         c ->
             c.withTypes(ORDER.actors())
-                .withSystem(
-                    s ->
-                        s.withStore(Stores.sharedSqliteWithoutFlush(folder.resolve("shop.db")))
-                            .withAskTimeout(LONG)
-                            .withTimeSource(time)));
+                .withSystem(s ->
+                    s.withStore(Stores.sharedSqliteWithoutFlush(folder.resolve("shop.db")))
+                        .withAskTimeout(LONG)
+                        .withTimeSource(time)));
   }
 
   private static <T> Future<T> waiting(Callable<T> call) {

@@ -51,12 +51,11 @@ record Audit(Map<Integer, Transfer> transfers, Map<Integer, Integer> confirmed, 
         booked(Transfer.Way.WORKFLOW).stream().map(Transfer::id).sorted().toList(),
         all(Book::wired).stream().sorted().toList(),
         "the outcomes of workflows");
-    confirmed.forEach(
-        (id, number) ->
-            assertEquals(
-                number,
-                books.get(transfers.get(id).from()).paid().indexOf(id),
-                () -> "the reply to " + transfers.get(id)));
+    confirmed.forEach((id, number) ->
+        assertEquals(
+            number,
+            books.get(transfers.get(id).from()).paid().indexOf(id),
+            () -> "the reply to " + transfers.get(id)));
     for (Book book : books) {
       Map<String, Teller.Arrival> last = new HashMap<>();
       for (Teller.Arrival arrival : book.arrivals()) {

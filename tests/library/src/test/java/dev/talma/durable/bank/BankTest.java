@@ -139,11 +139,10 @@ class BankTest {
         .withFaults(faultCount, COMMITS_PER_FAULT)
         .without(Fault.REPEATED_REQUEST)
         .withPatience(Duration.ofSeconds(280))
-        .check(
-            trial -> {
-              new BankTest().run(trial, setup, faultCount);
-              faults.addAll(trial.faults());
-            });
+        .check(trial -> {
+          new BankTest().run(trial, setup, faultCount);
+          faults.addAll(trial.faults());
+        });
     assertEquals(faultCount, faults.size(), faults::toString);
   }
 

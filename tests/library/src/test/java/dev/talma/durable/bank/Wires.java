@@ -69,11 +69,10 @@ final class Wires {
             "draw",
             String.class,
             _ -> UUID.randomUUID().toString(),
-            StepOptions.undo(
-                (_, _) -> {
-                  undone.add(transfer.id());
-                  Done _ = flow.ask("deposit", vaults, vault, deposit);
-                }));
+            StepOptions.undo((_, _) -> {
+              undone.add(transfer.id());
+              Done _ = flow.ask("deposit", vaults, vault, deposit);
+            }));
     approvals.add(flow.step("approve", String.class, IMPATIENT, _ -> approve(transfer)));
     flow.run(
         "check",

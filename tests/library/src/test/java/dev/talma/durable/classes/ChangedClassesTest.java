@@ -1,6 +1,5 @@
 package dev.talma.durable.classes;
 
-import dev.talma.durable.Store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.TalmaException;
 import dev.talma.codec.KnownAs;
+import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.FirstSetupIsQuick;

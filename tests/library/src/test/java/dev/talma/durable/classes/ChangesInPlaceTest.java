@@ -179,10 +179,9 @@ class ChangesInPlaceTest {
   private void crashAfter(BiConsumer<Cart, Context<Use>> code) {
     var crash =
         run(
-            code.andThen(
-                (_, _) -> {
-                  throw new IllegalStateException("on purpose");
-                }));
+            code.andThen((_, _) -> {
+              throw new IllegalStateException("on purpose");
+            }));
     assertInstanceOf(
         TargetStoppedException.class,
         assertThrows(CompletionException.class, crash::join).getCause());
@@ -219,11 +218,10 @@ class ChangesInPlaceTest {
     for (Supervision each : style == Style.LOOP ? all.subList(0, 2) : all) { // a loop cannot resume
       supervision = each;
       restart();
-      crashAfter(
-          (cart, _) -> {
-            CHANGES.forEach(change -> change.accept(cart));
-            add("bob");
-          });
+      crashAfter((cart, _) -> {
+        CHANGES.forEach(change -> change.accept(cart));
+        add("bob");
+      });
       assertEquals("[milk] {} 0 [] 0", add("ada").toString(), each::toString);
     }
     add("ada", "rye");
@@ -234,12 +232,11 @@ class ChangesInPlaceTest {
   @Test
   @Tag("DU-7")
   void callOfStoredKeepsTheChangesBeforeIt() {
-    crashAfter(
-        (cart, ctx) -> {
-          cart.items.add("kept");
-          ctx.stored();
-          cart.items.add("dropped");
-        });
+    crashAfter((cart, ctx) -> {
+      cart.items.add("kept");
+      ctx.stored();
+      cart.items.add("dropped");
+    });
     assertEquals(List.of("kept"), add("ada").items);
   }
 
@@ -250,18 +247,16 @@ class ChangesInPlaceTest {
     store.hold();
     var first = run((cart, _) -> cart.items.add("b"));
     var second =
-        run(
-            (cart, _) -> {
-              system.actor(type, "bob").send(new Use(0, cart.items));
-              cart.items.set(0, "c");
-            });
+        run((cart, _) -> {
+          system.actor(type, "bob").send(new Use(0, cart.items));
+          cart.items.set(0, "c");
+        });
     var spoiled = new CompletableFuture<Boolean>();
     var crash =
-        run(
-            (cart, _) -> {
-              spoiled.complete(cart.items.add("never"));
-              throw new IllegalStateException("on purpose");
-            });
+        run((cart, _) -> {
+          spoiled.complete(cart.items.add("never"));
+          throw new IllegalStateException("on purpose");
+        });
     assertTrue(spoiled.join());
     store.release();
     assertEquals(List.of("a", "b"), first.join().items);

@@ -97,10 +97,9 @@ class CopiesAtTheCallTest {
           "bank",
           t ->
               t.withVirtualTime()
-                  .withSystem(
-                      s ->
-                          s.withStore(new MemoryStore())
-                              .withTypes(named, durable, durableSenders, NEWS.actors())));
+                  .withSystem(s ->
+                      s.withStore(new MemoryStore())
+                          .withTypes(named, durable, durableSenders, NEWS.actors())));
 
   private ActorType<Batch> ledgers(String name) {
     return ActorType.of(name, Batch.class, () -> GenServer.actor(Ledger::new))
@@ -142,10 +141,9 @@ class CopiesAtTheCallTest {
 
   static Stream<Arguments> calls() {
     return Stream.of(Call.values())
-        .flatMap(
-            call ->
-                Stream.of(Receiver.values())
-                    .flatMap(to -> Stream.of(true, false).map(it -> Arguments.of(call, to, it))));
+        .flatMap(call ->
+            Stream.of(Receiver.values())
+                .flatMap(to -> Stream.of(true, false).map(it -> Arguments.of(call, to, it))));
   }
 
   @ParameterizedTest

@@ -1,6 +1,5 @@
 package dev.talma.durable.classes;
 
-import dev.talma.durable.Rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.SystemSettings;
+import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.TestSystem;
@@ -161,15 +161,13 @@ class GrowingStateTest {
   @Tag("CC-16")
   void changeInPlaceOfARecordThatCannotBeCopiedIsRejectedAndUndone() {
     for (int start = 0; start < 2; start++) {
-      onShelf(
-          shelf -> {
-            for (int before : List.of(0, 2)) {
-              assertEquals("[] []", shelf.ask(new Step(before)));
-              String why =
-                  assertThrows(AskException.class, () -> shelf.ask(new Step(1))).getMessage();
-              assertTrue(why.matches(".*shelf:a.*component lines.*factory method.*"), why);
-            }
-          });
+      onShelf(shelf -> {
+        for (int before : List.of(0, 2)) {
+          assertEquals("[] []", shelf.ask(new Step(before)));
+          String why = assertThrows(AskException.class, () -> shelf.ask(new Step(1))).getMessage();
+          assertTrue(why.matches(".*shelf:a.*component lines.*factory method.*"), why);
+        }
+      });
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.durable.classes;
 
-import dev.talma.durable.Rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Stored;
+import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Rehearsal;
 import dev.talma.store.Stores;

@@ -68,14 +68,13 @@ class CronJobControlTest extends DataTestBase {
   }
 
   private void awaitOnlyReminder(Instant due) {
-    eventually(
-        () ->
-            assertEquals(
-                List.of(due),
-                store().read(JOB).stream()
-                    .flatMap(it -> it.timers().stream())
-                    .map(StoredTimer::due)
-                    .toList()));
+    eventually(() ->
+        assertEquals(
+            List.of(due),
+            store().read(JOB).stream()
+                .flatMap(it -> it.timers().stream())
+                .map(StoredTimer::due)
+                .toList()));
   }
 
   private void eventually(Runnable check) {
@@ -135,12 +134,11 @@ class CronJobControlTest extends DataTestBase {
     start(
         NIGHTLY.job(
             "report",
-            recorded(
-                (_, _) -> {
-                  if (runs.size() == 1) {
-                    throw new IOException("on purpose");
-                  }
-                })));
+            recorded((_, _) -> {
+              if (runs.size() == 1) {
+                throw new IOException("on purpose");
+              }
+            })));
     make(PAUSE);
     Instant requested = time.now();
     make(RUN);
@@ -158,13 +156,12 @@ class CronJobControlTest extends DataTestBase {
     start(
         NIGHTLY.job(
             "report",
-            recorded(
-                (_, _) -> {
-                  if (runs.size() == 1) {
-                    mayFail.await();
-                    throw new IOException("on purpose");
-                  }
-                })));
+            recorded((_, _) -> {
+              if (runs.size() == 1) {
+                mayFail.await();
+                throw new IOException("on purpose");
+              }
+            })));
     time.advance(Duration.ofDays(1));
     eventually(() -> assertEquals(List.of(NIGHT), runs));
     List<? extends ActorSystem> nodes = cluster == null ? List.of(system()) : cluster.nodes();
@@ -209,13 +206,11 @@ class CronJobControlTest extends DataTestBase {
           if (runs.size() == 1) {
             ActorRef<Order> silent =
                 ctx.system()
-                    .spawn(
-                        (mailbox, own) ->
-                            mailbox.forEach(
-                                read -> {
-                                  var _ = own.deferReply((Order.Read) read);
-                                  asked.countDown();
-                                }));
+                    .spawn((mailbox, own) ->
+                        mailbox.forEach(read -> {
+                          var _ = own.deferReply((Order.Read) read);
+                          asked.countDown();
+                        }));
             silent.ask(new Order.Read());
           }
           try {

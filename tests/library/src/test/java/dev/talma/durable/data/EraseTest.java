@@ -148,12 +148,11 @@ class EraseTest extends DataTestBase {
             "failure.message",
             "failure.error")
         .filter(_ -> setup != Setup.MEMORY)
-        .filter(
-            place ->
-                !sql("select 1 from talma_"
-                        + place.replace(".", " where cast(")
-                        + " as text) like '%secret%'")
-                    .isEmpty())
+        .filter(place ->
+            !sql("select 1 from talma_"
+                    + place.replace(".", " where cast(")
+                    + " as text) like '%secret%'")
+                .isEmpty())
         .toList();
   }
 
@@ -303,12 +302,11 @@ class EraseTest extends DataTestBase {
       busy.ask(new Person.Add(SECRET));
       var isOver = new AtomicBoolean();
       Thread load =
-          Thread.startVirtualThread(
-              () -> {
-                while (!isOver.get()) {
-                  boolean _ = busy.askAsync(new Person.Add(" ")).handle((_, _) -> true).join();
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            while (!isOver.get()) {
+              boolean _ = busy.askAsync(new Person.Add(" ")).handle((_, _) -> true).join();
+            }
+          });
       try {
         assertTrue(system().erase(people, name));
         assertEquals("", busy.askOnce("read", new Person.Read()).strip());

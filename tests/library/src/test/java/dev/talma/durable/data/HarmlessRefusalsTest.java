@@ -85,16 +85,15 @@ class HarmlessRefusalsTest extends DataTestBase {
           return balance + add.coins();
         });
     var ada =
-        ada(
-            ctx -> {
-              for (String name : List.copyOf(unbilled)) {
-                int _ = credit(ctx, name, 10) + credit(ctx, name, 1);
-                if (name.equals("kim") && fails.getAndSet(false)) {
-                  throw new IllegalStateException("the table is locked");
-                }
-                unbilled.remove(name);
-              }
-            });
+        ada(ctx -> {
+          for (String name : List.copyOf(unbilled)) {
+            int _ = credit(ctx, name, 10) + credit(ctx, name, 1);
+            if (name.equals("kim") && fails.getAndSet(false)) {
+              throw new IllegalStateException("the table is locked");
+            }
+            unbilled.remove(name);
+          }
+        });
     assertThrows(AskException.class, () -> ada.askOnce("run", new Add(1)));
     crash();
     system().actor(purses.type, "ada").askOnce("run", new Add(1));
@@ -107,14 +106,13 @@ class HarmlessRefusalsTest extends DataTestBase {
   void furtherAskAtTheFormerPositionOfAnotherIsHandled() {
     var isRetry = new AtomicBoolean();
     var ada =
-        ada(
-            ctx -> {
-              if (!isRetry.getAndSet(true)) {
-                int _ = credit(ctx, "bob", 10) + credit(ctx, "eve", 10);
-                throw new IllegalStateException("planned");
-              }
-              int _ = credit(ctx, "eve", 10) + credit(ctx, "eve", 10);
-            });
+        ada(ctx -> {
+          if (!isRetry.getAndSet(true)) {
+            int _ = credit(ctx, "bob", 10) + credit(ctx, "eve", 10);
+            throw new IllegalStateException("planned");
+          }
+          int _ = credit(ctx, "eve", 10) + credit(ctx, "eve", 10);
+        });
     assertThrows(AskException.class, () -> ada.askOnce("run", new Add(1)));
     ada.askOnce("run", new Add(1));
     assertEquals(List.of(110, 120), balances("bob", "eve"));

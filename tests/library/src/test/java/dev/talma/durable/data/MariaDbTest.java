@@ -195,11 +195,10 @@ class MariaDbTest {
     String large = "茶".repeat(30_000);
     assertEquals(
         large,
-        step(
-            connection -> {
-              insertUnreliably(connection, "a");
-              return large;
-            }));
+        step(connection -> {
+          insertUnreliably(connection, "a");
+          return large;
+        }));
     assertEquals("a", lines());
     assertEquals('"' + large + '"', sql("select result from talma_step"));
   }

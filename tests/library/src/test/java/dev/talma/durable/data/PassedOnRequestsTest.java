@@ -90,13 +90,12 @@ class PassedOnRequestsTest extends DataTestBase {
   void failureOfTheWorkerParksTheRequestForAnOperator(boolean saves, boolean crashes) {
     pay(
         saves,
-        forwardTo(
-            (job, ctx) -> {
-              if (crashes) {
-                throw new IllegalStateException("no mail server");
-              }
-              ctx.fail(job, new IllegalStateException("no mail server"));
-            }));
+        forwardTo((job, ctx) -> {
+          if (crashes) {
+            throw new IllegalStateException("no mail server");
+          }
+          ctx.fail(job, new IllegalStateException("no mail server"));
+        }));
     ParkedWork.Item item = awaitParked();
     assertContains("no mail server", item.error());
     assertTrue(item.isPartlyDone());
@@ -127,13 +126,12 @@ class PassedOnRequestsTest extends DataTestBase {
     var worker = new CompletableFuture<ActorRef<Add>>();
     pay(
         false,
-        forwardTo(
-            (job, ctx) -> {
-              if (replies) {
-                ctx.reply(job, 0);
-              }
-              worker.complete(ctx.self());
-            }));
+        forwardTo((job, ctx) -> {
+          if (replies) {
+            ctx.reply(job, 0);
+          }
+          worker.complete(ctx.self());
+        }));
     worker.join().stop();
     assertTrue(worker.join().awaitTermination(PATIENCE));
     awaitBob();

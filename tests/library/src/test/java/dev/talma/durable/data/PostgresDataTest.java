@@ -100,7 +100,8 @@ class PostgresDataTest extends DataTestBase {
         alter table talma_batch alter id restart; alter sequence talma_epoch restart;
         create role app_%1$s login; grant usage, create on schema %1$s to app_%1$s;
         grant select, insert, update, delete on all tables in schema %1$s to app_%1$s;
-        grant usage on sequence talma_epoch to app_%1$s"""
+        grant usage on sequence talma_epoch to app_%1$s\
+        """
             .formatted(postgres.getCurrentSchema()));
     postgres.setUser("app_" + postgres.getCurrentSchema());
     change("a", "3", "4");

@@ -133,14 +133,13 @@ class RejectedMessagesTest extends DataTestBase {
                 "till",
                 Add.class,
                 () ->
-                    Actor.<Add>handler(
-                        () ->
-                            (credit, ctx) -> {
-                              if (sends) {
-                                purses.of(ctx, "refunds").send(credit);
-                              }
-                              reject(credit, ctx);
-                            }))
+                    Actor.<Add>handler(() ->
+                        (credit, ctx) -> {
+                          if (sends) {
+                            purses.of(ctx, "refunds").send(credit);
+                          }
+                          reject(credit, ctx);
+                        }))
             .withConstantInitialState());
     assertEquals(sends, awaitParked().isPartlyDone());
   }

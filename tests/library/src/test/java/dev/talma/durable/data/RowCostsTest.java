@@ -205,12 +205,11 @@ class RowCostsTest {
                 "orders",
                 Order.class,
                 () ->
-                    Actor.<Order>handler(
-                        () ->
-                            (order, ctx) -> {
-                              ctx.rows(Shelf.NOTES).put(order.key, order.items);
-                              ctx.reply(order, ctx.rows(Shelf.NOTES).after("", 9).toString());
-                            }))
+                    Actor.<Order>handler(() ->
+                        (order, ctx) -> {
+                          ctx.rows(Shelf.NOTES).put(order.key, order.items);
+                          ctx.reply(order, ctx.rows(Shelf.NOTES).after("", 9).toString());
+                        }))
             .withState(Integer.class)
             .durable()
             .withRows(Shelf.NOTES);

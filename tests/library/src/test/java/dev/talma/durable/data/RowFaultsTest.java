@@ -50,12 +50,11 @@ class RowFaultsTest {
   }
 
   private Shelf.Run increment() {
-    return shelf.show(
-        ctx -> {
-          int next = ctx.rows(COUNTS).get("a").orElse(0) + 1;
-          ctx.rows(COUNTS).put("a", next);
-          return next;
-        });
+    return shelf.show(ctx -> {
+      int next = ctx.rows(COUNTS).get("a").orElse(0) + 1;
+      ctx.rows(COUNTS).put("a", next);
+      return next;
+    });
   }
 
   @ParameterizedTest
@@ -67,20 +66,18 @@ class RowFaultsTest {
     Simulation.defaults()
         .withSeeds(20)
         .withFaults(10, 2)
-        .check(
-            trial -> {
-              trial.start(new MemoryStore(), shelf.type);
-              var model = new RowModel(trial.random());
-              for (int i = 0; i <= 25; i++) {
-                RowModel.Step step = i < 25 ? model.next() : model.all();
-                Shelf.Run run = shelf.show(step::run);
-                String id = "step " + i;
-                assertEquals(
-                    step.result(),
-                    trial.request(it -> it.actor(shelf.type, name).askOnce(id, run)));
-              }
-              seen.addAll(trial.faults());
-            });
+        .check(trial -> {
+          trial.start(new MemoryStore(), shelf.type);
+          var model = new RowModel(trial.random());
+          for (int i = 0; i <= 25; i++) {
+            RowModel.Step step = i < 25 ? model.next() : model.all();
+            Shelf.Run run = shelf.show(step::run);
+            String id = "step " + i;
+            assertEquals(
+                step.result(), trial.request(it -> it.actor(shelf.type, name).askOnce(id, run)));
+          }
+          seen.addAll(trial.faults());
+        });
     var wanted =
         List.of(
             Fault.CRASH_BEFORE_COMMIT,
@@ -104,23 +101,21 @@ class RowFaultsTest {
             3,
             node ->
                 node.withTypes(shelf.type)
-                    .withSystem(
-                        s ->
-                            s.withStore(Stores.postgres(source))
-                                .withAskTimeout(DataTestBase.PATIENCE)))) {
+                    .withSystem(s ->
+                        s.withStore(Stores.postgres(source))
+                            .withAskTimeout(DataTestBase.PATIENCE)))) {
       var first = cluster.node(0);
       var leaving = cluster.node(1);
       for (int round = 0; round < 6; round++) {
         if (round == 3) {
           assertTrue(
               IntStream.range(0, models.size())
-                  .anyMatch(
-                      i ->
-                          first
-                              .owner(shelf.type, "s" + i)
-                              .orElseThrow()
-                              .name()
-                              .equals(leaving.name())));
+                  .anyMatch(i ->
+                      first
+                          .owner(shelf.type, "s" + i)
+                          .orElseThrow()
+                          .name()
+                          .equals(leaving.name())));
           leaving.close();
         }
         for (int i = 0; i < models.size(); i++) {

@@ -27,14 +27,13 @@ class RowHeapTest {
   void manyActorsKeepOnlyAFewOfTheirValues() {
     List<WeakReference<byte[]>> uploads = new CopyOnWriteArrayList<>();
     Actor<Upload> folder =
-        Actor.handler(
-            () ->
-                (upload, ctx) -> {
-                  byte[] file = new byte[100_000];
-                  uploads.add(new WeakReference<>(file));
-                  ctx.rows(FILES).put("file", file);
-                  ctx.reply(upload);
-                });
+        Actor.handler(() ->
+            (upload, ctx) -> {
+              byte[] file = new byte[100_000];
+              uploads.add(new WeakReference<>(file));
+              ctx.rows(FILES).put("file", file);
+              ctx.reply(upload);
+            });
     var folders =
         ActorType.of("folder", Upload.class, () -> folder)
             .withState(Integer.class)

@@ -83,12 +83,11 @@ class RowOwnershipTest {
   @Test
   void readDoesNotSeeTheChangeOfAnEarlierValue() {
     actor.message(map -> map.put("a", new Page(kept)));
-    actor.message(
-        map -> {
-          kept.add("draft");
-          assertEquals(page(), map.get("a").orElseThrow());
-          assertEquals(Map.of("a", page()), map.after("", 9));
-        });
+    actor.message(map -> {
+      kept.add("draft");
+      assertEquals(page(), map.get("a").orElseThrow());
+      assertEquals(Map.of("a", page()), map.after("", 9));
+    });
   }
 
   @Test
@@ -122,18 +121,16 @@ class RowOwnershipTest {
   @Test
   void changeIsStoredWithAPutInItsMessageOrALaterOne() {
     actor.message(map -> map.put("a", page()));
-    actor.message(
-        map -> {
-          kept = map.get("a").orElseThrow().lines();
-          kept.add("at once");
-          map.put("a", new Page(kept));
-        });
+    actor.message(map -> {
+      kept = map.get("a").orElseThrow().lines();
+      kept.add("at once");
+      map.put("a", new Page(kept));
+    });
     assertEquals(Map.of("a", page("at once")), actor.rows());
-    actor.message(
-        map -> {
-          kept.add("later");
-          map.put("a", new Page(kept));
-        });
+    actor.message(map -> {
+      kept.add("later");
+      map.put("a", new Page(kept));
+    });
     assertEquals(Map.of("a", page("at once", "later")), actor.rows());
   }
 
@@ -146,11 +143,10 @@ class RowOwnershipTest {
         assertThrows(
                 AskException.class,
                 () ->
-                    actor.message(
-                        map -> {
-                          map.put("other", page());
-                          Objects.requireNonNull(all.get("c1")).lines().add("tea");
-                        }))
+                    actor.message(map -> {
+                      map.put("other", page());
+                      Objects.requireNonNull(all.get("c1")).lines().add("tea");
+                    }))
             .getMessage();
 
     assertTrue(why.matches(".*A value in the rows \"pages\" of script:1.*call put.*"), why);
@@ -166,11 +162,10 @@ class RowOwnershipTest {
     assertThrows(
         AskException.class,
         () ->
-            actor.message(
-                map -> {
-                  map.put("b", new Page(kept));
-                  (isSearch ? map.get("a").orElseThrow().lines() : kept).removeFirst();
-                }));
+            actor.message(map -> {
+              map.put("b", new Page(kept));
+              (isSearch ? map.get("a").orElseThrow().lines() : kept).removeFirst();
+            }));
     Await.untilPasses(() -> assertEquals(Map.of("a", page("tea", "jam")), rowsAfterCrash()));
   }
 
@@ -183,13 +178,12 @@ class RowOwnershipTest {
     actor.message(map -> List.of("1", "2", "3").forEach(key -> map.put(key, page())));
     List<Page> read = List.copyOf(actor.rows().values());
 
-    actor.message(
-        map -> {
-          read.forEach(it -> it.lines().add("tea"));
-          map.put("copy", read.get(0));
-          map.remove("2");
-          read.get(2).lines().clear();
-        });
+    actor.message(map -> {
+      read.forEach(it -> it.lines().add("tea"));
+      map.put("copy", read.get(0));
+      map.remove("2");
+      read.get(2).lines().clear();
+    });
 
     assertEquals(Map.of("1", page(), "3", page(), "copy", page("tea")), actor.rows());
   }
@@ -197,12 +191,11 @@ class RowOwnershipTest {
   @Test
   void unrelatedMessageDoesNotConvertTheRows() {
     try (var chat = new RowScript<>(Rows.of("history", Opaque.class), style)) {
-      chat.message(
-          map -> {
-            for (int i = 0; i < 300; i++) {
-              map.put("m" + i, new Opaque("text " + i));
-            }
-          });
+      chat.message(map -> {
+        for (int i = 0; i < 300; i++) {
+          map.put("m" + i, new Opaque("text " + i));
+        }
+      });
       assertEquals(300, chat.rows().size());
       chat.message(_ -> {});
       CONVERSIONS.set(0);

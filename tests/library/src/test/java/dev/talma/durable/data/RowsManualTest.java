@@ -122,11 +122,10 @@ class RowsManualTest {
 
   private String run(boolean keepsRows, String sku) {
     var type =
-        type(
-            () ->
-                Actor.<Add, Stock>stateful(
-                    () -> new Stock(Map.of()),
-                    keepsRows ? RowsManualTest::after : RowsManualTest::before));
+        type(() ->
+            Actor.<Add, Stock>stateful(
+                () -> new Stock(Map.of()),
+                keepsRows ? RowsManualTest::after : RowsManualTest::before));
     try (var system =
         ActorSystem.create("shop", s -> s.withStore(store).withAskTimeout(DataTestBase.PATIENCE))) {
       return system.actor(type, "main").ask(new Add(sku));
@@ -144,23 +143,22 @@ class RowsManualTest {
 
   /// A stock that changes between the code of both deploys, and asks after it has moved its items.
   private static ActorType<Add> deploying(ActorType<Add> prices) {
-    return type(
-        () ->
-            Actor.<Add, Stock>stateful(
-                () -> new Stock(Map.of()),
-                (stock, add, ctx) -> {
-                  boolean keepsRows = add.sku().startsWith("new");
-                  Stock moved = keepsRows ? intoRows(stock, ctx) : outOfRows(stock, ctx);
-                  String _ = ctx.system().actor(prices, "eu").ask(add);
-                  var items = new TreeMap<>(moved.items());
-                  if (keepsRows) {
-                    ctx.rows(ITEMS).put(add.sku(), Item.NONE);
-                  } else {
-                    items.put(add.sku(), Item.NONE);
-                  }
-                  ctx.reply(add, items.keySet().toString());
-                  return new Stock(Map.copyOf(items));
-                }));
+    return type(() ->
+        Actor.<Add, Stock>stateful(
+            () -> new Stock(Map.of()),
+            (stock, add, ctx) -> {
+              boolean keepsRows = add.sku().startsWith("new");
+              Stock moved = keepsRows ? intoRows(stock, ctx) : outOfRows(stock, ctx);
+              String _ = ctx.system().actor(prices, "eu").ask(add);
+              var items = new TreeMap<>(moved.items());
+              if (keepsRows) {
+                ctx.rows(ITEMS).put(add.sku(), Item.NONE);
+              } else {
+                items.put(add.sku(), Item.NONE);
+              }
+              ctx.reply(add, items.keySet().toString());
+              return new Stock(Map.copyOf(items));
+            }));
   }
 
   @Test
@@ -168,30 +166,28 @@ class RowsManualTest {
   void noFaultLosesAnItemOnItsWayBetweenStateAndRows() {
     Simulation.defaults()
         .withSeeds(30)
-        .check(
-            trial -> {
-              Set<String> asked = ConcurrentHashMap.newKeySet();
-              var prices =
-                  ActorType.of(
-                      "prices",
-                      Add.class,
-                      () ->
-                          Actor.<Add>handler(
-                              () ->
-                                  (add, ctx) -> {
-                                    if (asked.add(add.sku())) {
-                                      ctx.fail(add, new IOException("down for a moment"));
-                                    } else {
-                                      ctx.reply(add, "5");
-                                    }
-                                  }));
-              var stock = deploying(prices);
-              trial.start(new MemoryStore(), stock, prices);
-              String last = "";
-              for (String sku : List.of("old1", "new1", "old2", "new2", "old3")) {
-                last = trial.request(system -> system.actor(stock, "main").ask(new Add(sku)));
-              }
-              assertEquals("[new1, new2, old1, old2, old3]", last);
-            });
+        .check(trial -> {
+          Set<String> asked = ConcurrentHashMap.newKeySet();
+          var prices =
+              ActorType.of(
+                  "prices",
+                  Add.class,
+                  () ->
+                      Actor.<Add>handler(() ->
+                          (add, ctx) -> {
+                            if (asked.add(add.sku())) {
+                              ctx.fail(add, new IOException("down for a moment"));
+                            } else {
+                              ctx.reply(add, "5");
+                            }
+                          }));
+          var stock = deploying(prices);
+          trial.start(new MemoryStore(), stock, prices);
+          String last = "";
+          for (String sku : List.of("old1", "new1", "old2", "new2", "old3")) {
+            last = trial.request(system -> system.actor(stock, "main").ask(new Add(sku)));
+          }
+          assertEquals("[new1, new2, old1, old2, old3]", last);
+        });
   }
 }

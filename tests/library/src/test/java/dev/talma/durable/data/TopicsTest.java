@@ -59,15 +59,14 @@ class TopicsTest {
   static List<Seen> subscribe(ActorSystem system, String... topics) {
     List<Seen> seen = Collections.synchronizedList(new ArrayList<>());
     var confirmed = new CompletableFuture<Done>();
-    system.<Seen>spawn(
-        (mailbox, ctx) -> {
-          for (String topic : topics) {
-            Cancellable _ =
-                PRICES.on(ctx.system(), topic).subscribe(ctx, price -> new Seen(topic, price));
-          }
-          confirmed.complete(Done.DONE);
-          mailbox.forEach(seen::add);
-        });
+    system.<Seen>spawn((mailbox, ctx) -> {
+      for (String topic : topics) {
+        Cancellable _ =
+            PRICES.on(ctx.system(), topic).subscribe(ctx, price -> new Seen(topic, price));
+      }
+      confirmed.complete(Done.DONE);
+      mailbox.forEach(seen::add);
+    });
     confirmed.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     return seen;
   }
@@ -89,12 +88,10 @@ class TopicsTest {
       List<Seen> both = subscribe(system, "gold", "tin");
       var streamed = new LinkedBlockingQueue<Price>();
       Thread reader =
-          Thread.startVirtualThread(
-              () ->
-                  assertThrows(
-                      AskInterruptedException.class,
-                      () ->
-                          PRICES.on(system, "gold").stream(new Price(-1)).forEach(streamed::add)));
+          Thread.startVirtualThread(() ->
+              assertThrows(
+                  AskInterruptedException.class,
+                  () -> PRICES.on(system, "gold").stream(new Price(-1)).forEach(streamed::add)));
       assertEquals(new Price(-1), streamed.take());
       ends.advance(Duration.ofDays(1));
       PRICES.on(system, "gold").publish(new Price(1));

@@ -143,15 +143,14 @@ class WaitsInAHandlerTest extends DataTestBase {
   @Tag("DU-62")
   void receiveInTheMiddleOfAMessageIsRejectedAfterAChange(String change) {
     var type =
-        loop(
-            (balance, mailbox, ctx) -> {
-              if (change.startsWith("saved")) {
-                ctx.save(balance - 30);
-              } else {
-                purses.of(ctx, "bob").send(PAY);
-              }
-              var _ = mailbox.poll(Duration.ZERO);
-            });
+        loop((balance, mailbox, ctx) -> {
+          if (change.startsWith("saved")) {
+            ctx.save(balance - 30);
+          } else {
+            purses.of(ctx, "bob").send(PAY);
+          }
+          var _ = mailbox.poll(Duration.ZERO);
+        });
     assertRejected("has already " + change, system().actor(type, "ada"));
     assertEquals(100, system().actor(type, "ada").ask(new Add(0)));
   }
@@ -160,21 +159,20 @@ class WaitsInAHandlerTest extends DataTestBase {
   @Tag("DU-62")
   void receivedMessagesSaveAndSendAsTheyLike() {
     var type =
-        loop(
-            (balance, mailbox, ctx) -> {
-              ctx.spawn(
-                      (Mailbox<ActorRef<Add>> parents, Context<ActorRef<Add>> _) -> {
-                        ActorRef<Add> parent = parents.take();
-                        List.of(10, 10, 10).forEach(coins -> parent.send(new Add(coins)));
-                      })
-                  .send(ctx.self());
-              for (int left = balance; left > 70; ) {
-                Add part = mailbox.take();
-                left -= part.coins();
-                ctx.save(left);
-                purses.of(ctx, "bob").send(part);
-              }
-            });
+        loop((balance, mailbox, ctx) -> {
+          ctx.spawn(
+                  (Mailbox<ActorRef<Add>> parents, Context<ActorRef<Add>> _) -> {
+                    ActorRef<Add> parent = parents.take();
+                    List.of(10, 10, 10).forEach(coins -> parent.send(new Add(coins)));
+                  })
+              .send(ctx.self());
+          for (int left = balance; left > 70; ) {
+            Add part = mailbox.take();
+            left -= part.coins();
+            ctx.save(left);
+            purses.of(ctx, "bob").send(part);
+          }
+        });
     assertEquals(70, system().actor(type, "ada").ask(PAY));
     awaitCreditOfBob();
   }

@@ -1,7 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,10 +13,12 @@ import dev.talma.AskTimeoutException;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.Account;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.DepositAndCrash;
 import dev.talma.durable.Account.Pay;
+import dev.talma.durable.ActorId;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.FirstSetupIsQuick;
 import java.time.Duration;

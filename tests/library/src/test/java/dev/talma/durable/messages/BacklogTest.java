@@ -1,10 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.StoredMessage;
-import dev.talma.durable.Spy;
-import dev.talma.durable.Loaded;
-import dev.talma.durable.AtDesk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +9,11 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.AtDesk;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Spy;
+import dev.talma.durable.StoredMessage;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.testkit.Await;
 import java.time.Duration;
@@ -74,13 +74,12 @@ class BacklogTest extends AtDesk {
 
   private static int messagesIn(List<?> result) {
     return result.stream()
-        .mapToInt(
-            each ->
-                switch (each) {
-                  case Loaded loaded -> loaded.outbox().size();
-                  case StoredMessage _ -> 1;
-                  default -> 0;
-                })
+        .mapToInt(each ->
+            switch (each) {
+              case Loaded loaded -> loaded.outbox().size();
+              case StoredMessage _ -> 1;
+              default -> 0;
+            })
         .sum();
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.MarkedStores;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -12,6 +11,7 @@ import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.MarkedStores;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.TestSystem;

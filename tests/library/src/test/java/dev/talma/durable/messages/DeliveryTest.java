@@ -1,8 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.MarkedStores;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,10 +7,13 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.NodeLostException;
+import dev.talma.durable.Account;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.DepositAndAsk;
 import dev.talma.durable.Account.Transfer;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.MarkedStores;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.FirstSetupIsQuick;
@@ -58,10 +58,9 @@ class DeliveryTest {
   }
 
   private void awaitStored(String name, int balance) {
-    Await.untilPasses(
-        () ->
-            assertEquals(
-                Optional.of(String.valueOf(balance)), store.state(new ActorId(type.name(), name))));
+    Await.untilPasses(() ->
+        assertEquals(
+            Optional.of(String.valueOf(balance)), store.state(new ActorId(type.name(), name))));
   }
 
   private int unconfirmed(String name) {

@@ -1,6 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.AtDesk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,6 +10,7 @@ import dev.talma.NotAnsweredException;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.AtDesk;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

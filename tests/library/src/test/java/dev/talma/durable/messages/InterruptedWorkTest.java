@@ -1,14 +1,14 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.Retries;
-import dev.talma.durable.ParkedWork;
-import dev.talma.durable.AtDesk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Backoff;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Retries;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

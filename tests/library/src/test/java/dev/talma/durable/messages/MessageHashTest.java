@@ -1,12 +1,12 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.Translator;
-import dev.talma.durable.Storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.talma.ActorType;
 import dev.talma.codec.Converters;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Translator;
 import dev.talma.durable.Translator.MessageHash;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;

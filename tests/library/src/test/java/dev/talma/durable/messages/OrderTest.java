@@ -1,11 +1,11 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.AtDesk;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.Held;

@@ -1,9 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.Retries;
-import dev.talma.durable.ParkedWork;
-import dev.talma.durable.AtDesk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,7 +10,11 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.Restart;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Retries;
 import dev.talma.otp.GenServer;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
@@ -217,14 +217,13 @@ class RetriesTest extends AtDesk {
     List<String> got = new CopyOnWriteArrayList<>();
     AtomicInteger failures = new AtomicInteger(2);
     Actor<String> printer =
-        Actor.<String>handler(
-                () ->
-                    (text, _) -> {
-                      if (text.equals("1") && failures.getAndDecrement() > 0) {
-                        throw new IOException("no paper");
-                      }
-                      got.add(text);
-                    })
+        Actor.<String>handler(() ->
+                (text, _) -> {
+                  if (text.equals("1") && failures.getAndDecrement() > 0) {
+                    throw new IOException("no paper");
+                  }
+                  got.add(text);
+                })
             .supervised(Restart.always());
     ActorType<String> type = ActorType.of("printer", String.class, () -> printer);
     desk.addType(type);

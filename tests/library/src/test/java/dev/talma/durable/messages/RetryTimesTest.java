@@ -1,8 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.Store;
-import dev.talma.durable.Spy;
-import dev.talma.durable.Retries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +7,9 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.Context;
+import dev.talma.durable.Retries;
+import dev.talma.durable.Spy;
+import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;

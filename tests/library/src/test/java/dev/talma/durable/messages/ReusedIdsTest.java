@@ -1,8 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.Store;
-import dev.talma.durable.ReusedIdException;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +13,9 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cron.Cron;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.ReusedIdException;
+import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;

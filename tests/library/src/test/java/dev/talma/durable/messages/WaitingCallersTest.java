@@ -1,6 +1,5 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.MarkedStores;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -12,6 +11,7 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.MarkedStores;
 import dev.talma.observation.DeadLetter;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
@@ -64,13 +64,12 @@ class WaitingCallersTest {
   @Tag("TK-1")
   void durableActorWaitsForItsTask() {
     var clerk =
-        durable(
-            (go, ctx) -> {
-              var work = new CompletableFuture<String>();
-              CompletableFuture<String> result = Task.async(ctx, work::get).asFuture();
-              work.complete("done");
-              ctx.reply(go, result.get());
-            });
+        durable((go, ctx) -> {
+          var work = new CompletableFuture<String>();
+          CompletableFuture<String> result = Task.async(ctx, work::get).asFuture();
+          work.complete("done");
+          ctx.reply(go, result.get());
+        });
     try (var system = system()) {
       assertEquals("done", system.actor(clerk, "a").ask(new Go()));
     }
@@ -82,12 +81,11 @@ class WaitingCallersTest {
     try (var system = ActorSystem.create("shop", s -> s.withStore(MarkedStores.knowing("clerk")))) {
       var registry = Registry.<String, Go>unique(system, "locks");
       var clerk =
-          durable(
-              (_, _) -> {
-                try (var _ = registry.lock("a")) {
-                  throw new IOException("down");
-                }
-              });
+          durable((_, _) -> {
+            try (var _ = registry.lock("a")) {
+              throw new IOException("down");
+            }
+          });
       assertThrows(
           TargetStoppedException.class,
           () -> system.actor(clerk, "a").ask(new Go(), Duration.ofSeconds(30)));

@@ -1,16 +1,16 @@
 package dev.talma.durable.messages;
 
-import dev.talma.durable.MarkedStores;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.Account;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.Transfer;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.MarkedStores;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;

@@ -81,11 +81,10 @@ final class BusyNode {
 
   private void run() throws InterruptedException {
     Cluster node =
-        Cluster.join(
-            c ->
-                c.withNode("busy")
-                    .withTypes(importers, orders.actors(), news.actors())
-                    .withSystem(s -> s.withStore(new MemoryStore()).withAskTimeout(PATIENCE)));
+        Cluster.join(c ->
+            c.withNode("busy")
+                .withTypes(importers, orders.actors(), news.actors())
+                .withSystem(s -> s.withStore(new MemoryStore()).withAskTimeout(PATIENCE)));
     otherWork(node, "first");
     IO.println("> reports: " + (medianDelayOfReports(node) < 500 * CARRIERS ? "fair" : "starved"));
     Lease lease = node.lock("all the time", PATIENCE).orElseThrow();
@@ -201,11 +200,10 @@ final class BusyNode {
 
   /// An agent is a `GenServer`.
   private void count(Agent<Integer> agent) {
-    agent.cast(
-        it -> {
-          work(() -> count(agent));
-          return it + 1;
-        });
+    agent.cast(it -> {
+      work(() -> count(agent));
+      return it + 1;
+    });
   }
 
   private void otherWork(ActorSystem node, String name) throws InterruptedException {

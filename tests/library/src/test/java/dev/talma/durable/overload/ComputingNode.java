@@ -85,12 +85,11 @@ final class ComputingNode {
   private void sendLogins(Semaphore open) {
     while (true) {
       open.acquireUninterruptibly();
-      Thread.startVirtualThread(
-          () -> {
-            compute(ROUNDS_OF_A_HASH);
-            hashes.incrementAndGet();
-            open.release();
-          });
+      Thread.startVirtualThread(() -> {
+        compute(ROUNDS_OF_A_HASH);
+        hashes.incrementAndGet();
+        open.release();
+      });
     }
   }
 

@@ -78,14 +78,13 @@ class HealthyWorkTest {
             "price",
             Lookup.class,
             () ->
-                Actor.<Lookup>handler(
-                    () ->
-                        (lookup, ctx) -> {
-                          if (lookup.millis() > 0) {
-                            clock.pass(Duration.ofMillis(lookup.millis()));
-                          }
-                          ctx.reply(lookup, 1);
-                        }));
+                Actor.<Lookup>handler(() ->
+                    (lookup, ctx) -> {
+                      if (lookup.millis() > 0) {
+                        clock.pass(Duration.ofMillis(lookup.millis()));
+                      }
+                      ctx.reply(lookup, 1);
+                    }));
     var failures = new AtomicInteger();
     try (ActorSystem system = processes.start(prices)) {
       system.actor(prices, "eu").ask(new Lookup(0));

@@ -55,12 +55,11 @@ class LeftoversTest {
     List<String> handled = new CopyOnWriteArrayList<>();
     try (var system = ActorSystem.create("blocked")) {
       ActorRef<Pay> actor =
-          system.spawn(
-              (mailbox, _) -> {
-                begun.complete(Done.DONE);
-                open.await();
-                mailbox.forEach(pay -> handled.add(pay.text));
-              });
+          system.spawn((mailbox, _) -> {
+            begun.complete(Done.DONE);
+            open.await();
+            mailbox.forEach(pay -> handled.add(pay.text));
+          });
       begun.join();
       for (String name : Jobs.names(20)) {
         actor.send(new Pay(name));

@@ -64,15 +64,14 @@ final class OneFreeCarrierNode {
   private static void blockCarriers(int count) throws InterruptedException {
     var blocked = new CountDownLatch(count);
     for (int i = 0; i < count; i++) {
-      Thread.startVirtualThread(
-          () -> {
-            try (var input = new FileInputStream(FileDescriptor.in)) {
-              blocked.countDown();
-              IO.println("> the read has returned " + input.read());
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        try (var input = new FileInputStream(FileDescriptor.in)) {
+          blocked.countDown();
+          IO.println("> the read has returned " + input.read());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
     }
     blocked.await();
   }

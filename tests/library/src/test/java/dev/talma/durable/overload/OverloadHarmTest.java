@@ -44,10 +44,9 @@ class OverloadHarmTest {
 
   static Stream<Arguments> sources() {
     return Stream.of(Source.values())
-        .flatMap(
-            source ->
-                LongStream.range(0, Integer.getInteger("talma.rounds", 1))
-                    .mapToObj(round -> Arguments.of(source, SEED + round)));
+        .flatMap(source ->
+            LongStream.range(0, Integer.getInteger("talma.rounds", 1))
+                .mapToObj(round -> Arguments.of(source, SEED + round)));
   }
 
   static Stream<Arguments> faults() {

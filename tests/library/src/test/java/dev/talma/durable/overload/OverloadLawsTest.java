@@ -68,14 +68,13 @@ class OverloadLawsTest {
           "tariff",
           Take.class,
           () ->
-              Actor.<Take>handler(
-                  () ->
-                      (take, ctx) -> {
-                        do {
-                          clock.pass(Duration.ofMillis(200));
-                        } while (hangs);
-                        ctx.reply(take, 7);
-                      }));
+              Actor.<Take>handler(() ->
+                  (take, ctx) -> {
+                    do {
+                      clock.pass(Duration.ofMillis(200));
+                    } while (hangs);
+                    ctx.reply(take, 7);
+                  }));
 
   private final ActorType<Take> echo =
       ActorType.of(
@@ -133,33 +132,28 @@ class OverloadLawsTest {
   private void call(ActorType<Take> stock, int tries) {
     String id = "caller " + callers++;
     ActorSystem node = nodes.get(callers % nodes.size());
-    Thread.startVirtualThread(
-        () -> {
-          for (int i = 0; i < tries; i++) {
-            try {
-              node.actor(stock, "tea").askOnce(id, new Take());
-              answered.incrementAndGet();
-              return;
-            } catch (TalmaException _) {
-              // the caller repeats at once
-            }
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      for (int i = 0; i < tries; i++) {
+        try {
+          node.actor(stock, "tea").askOnce(id, new Take());
+          answered.incrementAndGet();
+          return;
+        } catch (TalmaException _) {
+          // the caller repeats at once
+        }
+      }
+    });
   }
 
   /// By default, the sources run on one node and on two nodes in turn.
   static Stream<Arguments> cases() {
     return Stream.of(Source.values())
-        .flatMap(
-            source ->
-                (source == Source.MESSAGE || source == Source.STEP
-                        ? Stream.of(2, 1)
-                        : Stream.of(1, 2))
-                    .limit(Rounds.size(1, 2))
-                    .flatMap(
-                        count ->
-                            LongStream.range(0, Integer.getInteger("talma.rounds", 1))
-                                .mapToObj(round -> Arguments.of(source, count, SEED + round))));
+        .flatMap(source ->
+            (source == Source.MESSAGE || source == Source.STEP ? Stream.of(2, 1) : Stream.of(1, 2))
+                .limit(Rounds.size(1, 2))
+                .flatMap(count ->
+                    LongStream.range(0, Integer.getInteger("talma.rounds", 1))
+                        .mapToObj(round -> Arguments.of(source, count, SEED + round))));
   }
 
   @ParameterizedTest(name = "{0} on {1} nodes, seed {2}")

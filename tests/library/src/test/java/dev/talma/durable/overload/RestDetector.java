@@ -106,12 +106,11 @@ final class RestDetector {
     var passed = new CompletableFuture<Boolean>();
     synchronized (monitor) {
       Thread marker =
-          Thread.startVirtualThread(
-              () -> {
-                synchronized (monitor) {
-                  passed.complete(true);
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            synchronized (monitor) {
+              passed.complete(true);
+            }
+          });
       while (marker.getState() != Thread.State.BLOCKED) {
         pause(1);
       }

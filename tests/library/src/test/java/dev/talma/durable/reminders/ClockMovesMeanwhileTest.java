@@ -1,10 +1,10 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.MarkedStores;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
+import dev.talma.durable.MarkedStores;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -51,15 +51,14 @@ class ClockMovesMeanwhileTest {
                 "alarm",
                 String.class,
                 () ->
-                    Actor.<String>handler(
-                        () ->
-                            (text, ctx) -> {
-                              if (text.equals("set")) {
-                                ctx.remind("ring", day, "ring");
-                              } else {
-                                hasCome.set(true);
-                              }
-                            }))
+                    Actor.<String>handler(() ->
+                        (text, ctx) -> {
+                          if (text.equals("set")) {
+                            ctx.remind("ring", day, "ring");
+                          } else {
+                            hasCome.set(true);
+                          }
+                        }))
             .withState(Integer.class)
             .durable();
     try (var system =

@@ -1,16 +1,16 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.StoredTimer;
-import dev.talma.durable.Store;
-import dev.talma.durable.Remarks;
-import dev.talma.durable.Change;
-import dev.talma.durable.Attachments;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
+import dev.talma.durable.Change;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredTimer;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;

@@ -1,11 +1,11 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.AtDesk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
 import dev.talma.Context;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,11 +79,10 @@ class RemindersAtStartTest extends AtDesk {
     desk.atStart = ctx -> ctx.remind("once", HOUR, new Job.Do("ring"));
     desk.changeType(type -> type.withAlwaysRunning("a"));
     ActorSystem _ = desk.system();
-    desk.eventually(
-        () ->
-            assertEquals(
-                Optional.of(1),
-                desk.store.read(new ActorId("desk", "a")).map(data -> data.timers().size())));
+    desk.eventually(() ->
+        assertEquals(
+            Optional.of(1),
+            desk.store.read(new ActorId("desk", "a")).map(data -> data.timers().size())));
   }
 
   @Test

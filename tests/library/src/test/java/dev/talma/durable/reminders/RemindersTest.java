@@ -1,8 +1,5 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.MarkedStores;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +11,9 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.Account;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.MarkedStores;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;

@@ -1,9 +1,5 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.StoredTimer;
-import dev.talma.durable.ParkedWork;
-import dev.talma.durable.Desk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +13,10 @@ import dev.talma.Request;
 import dev.talma.SystemSettings;
 import dev.talma.TalmaException;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Desk;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.StoredTimer;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.observation.Problem;
 import dev.talma.spi.Schedule;
@@ -196,12 +196,10 @@ class UnreadableRemindersTest {
   void actorRunsAndTheReminderStaysForAVersionThatKnowsIt() {
     setRenewalAndRemoveItsClass();
     run(ctx -> ctx.remind("greet", Duration.ofHours(1), new Without.Greet()));
-    run(
-        ctx -> {
-          assertEquals(Optional.empty(), ctx.reminder("renew"));
-          assertEquals(
-              List.of("greet"), ctx.reminders().stream().map(Context.Reminder::key).toList());
-        });
+    run(ctx -> {
+      assertEquals(Optional.empty(), ctx.reminder("renew"));
+      assertEquals(List.of("greet"), ctx.reminders().stream().map(Context.Reminder::key).toList());
+    });
     assertTrue(problems().getFirst().contains("\"renew\" of " + ANN), problems()::toString);
     time.advance(Duration.ofHours(1));
     eventually(() -> assertEquals(List.of("renew"), storedKeys()));

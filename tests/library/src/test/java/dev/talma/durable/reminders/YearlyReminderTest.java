@@ -1,8 +1,8 @@
 package dev.talma.durable.reminders;
 
-import dev.talma.durable.MarkedStores;
 import dev.talma.Actor;
 import dev.talma.ActorType;
+import dev.talma.durable.MarkedStores;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;

@@ -47,11 +47,10 @@ enum Mistake {
       trial.clients(
           3,
           i ->
-              trial.request(
-                  system ->
-                      isMade
-                          ? system.actor(type, "a").ask(new Add(10))
-                          : system.actor(type, "a").askOnce("deposit " + i, new Add(10))));
+              trial.request(system ->
+                  isMade
+                      ? system.actor(type, "a").ask(new Add(10))
+                      : system.actor(type, "a").askOnce("deposit " + i, new Add(10))));
       assertEquals(30, trial.settle().actor(type, "a").ask(new Add(0)));
     }
   },
@@ -64,14 +63,13 @@ enum Mistake {
           workflow(flow -> flow.run("charge", key -> bank.charge(key, "a", 10)))
               .withKeepTrying(Duration.ZERO);
       var type =
-          account(
-              (balance, ctx) -> {
-                if (isMade) {
-                  bank.charge(UUID.randomUUID().toString(), "a", 10);
-                } else {
-                  charge.start(ctx, "from " + balance, 10);
-                }
-              });
+          account((balance, ctx) -> {
+            if (isMade) {
+              bank.charge(UUID.randomUUID().toString(), "a", 10);
+            } else {
+              charge.start(ctx, "from " + balance, 10);
+            }
+          });
       trial.start(new MemoryStore(), type, charge.actors());
       for (String id : List.of("first", "second")) {
         trial.request(system -> system.actor(type, "a").askOnce(id, new Add(10)));
@@ -105,12 +103,11 @@ enum Mistake {
     void run(Trial trial, boolean isMade) {
       Map<String, Instant> dates = new ConcurrentHashMap<>();
       var type =
-          workflow(
-              flow -> {
-                Instant date = isMade ? Instant.now() : flow.now();
-                flow.run("invoice", _ -> dates.putIfAbsent("invoice", date));
-                flow.run("receipt", _ -> dates.putIfAbsent("receipt", date));
-              });
+          workflow(flow -> {
+            Instant date = isMade ? Instant.now() : flow.now();
+            flow.run("invoice", _ -> dates.putIfAbsent("invoice", date));
+            flow.run("receipt", _ -> dates.putIfAbsent("receipt", date));
+          });
       trial.start(new MemoryStore(), type.actors());
       trial.request(system -> type.on(system, "4711").start(80).result(Duration.ofMinutes(1)));
       assertEquals(dates.get("invoice"), dates.get("receipt"));

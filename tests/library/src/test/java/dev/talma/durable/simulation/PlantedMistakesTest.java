@@ -38,11 +38,10 @@ class PlantedMistakesTest {
   @Timeout(600)
   void correctProgramPasses(Mistake mistake) {
     List<Fault> faults = new ArrayList<>();
-    SEEDS.check(
-        trial -> {
-          mistake.run(trial, false);
-          faults.addAll(trial.faults());
-        });
+    SEEDS.check(trial -> {
+      mistake.run(trial, false);
+      faults.addAll(trial.faults());
+    });
     assertFalse(faults.isEmpty());
   }
 }

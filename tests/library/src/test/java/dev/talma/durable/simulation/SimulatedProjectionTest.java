@@ -40,18 +40,17 @@ class SimulatedProjectionTest {
       Simulation.defaults()
           .withSeeds(5)
           .withFaults(3, 1)
-          .check(
-              trial -> {
-                sql.execute("delete from report");
-                trial.start(MemoryStore.withOwnPositions(), ACCOUNT, report.actors());
-                for (String id : List.of("first", "second", "third")) {
-                  trial.request(system -> system.actor(ACCOUNT, "a").askOnce(id, new Add(1)));
-                }
-                report.awaitCurrent(trial.settle(), Duration.ofSeconds(25));
-                try (ResultSet row = sql.executeQuery("select group_concat(number) from report")) {
-                  assertEquals("1,2,3", row.next() ? row.getString(1) : "");
-                }
-              });
+          .check(trial -> {
+            sql.execute("delete from report");
+            trial.start(MemoryStore.withOwnPositions(), ACCOUNT, report.actors());
+            for (String id : List.of("first", "second", "third")) {
+              trial.request(system -> system.actor(ACCOUNT, "a").askOnce(id, new Add(1)));
+            }
+            report.awaitCurrent(trial.settle(), Duration.ofSeconds(25));
+            try (ResultSet row = sql.executeQuery("select group_concat(number) from report")) {
+              assertEquals("1,2,3", row.next() ? row.getString(1) : "");
+            }
+          });
     }
   }
 

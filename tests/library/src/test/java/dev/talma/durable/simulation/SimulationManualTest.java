@@ -35,11 +35,10 @@ class SimulationManualTest {
   }
 
   private static WorkflowType<Integer, Done> checkout(Bank bank) {
-    return Mistake.workflow(
-        flow ->
-            flow.run(
-                "charge",
-                key -> bank.charge(key, flow.name(), 80),
-                StepOptions.undo((_, _) -> bank.refund(flow.name()))));
+    return Mistake.workflow(flow ->
+        flow.run(
+            "charge",
+            key -> bank.charge(key, flow.name(), 80),
+            StepOptions.undo((_, _) -> bank.refund(flow.name()))));
   }
 }

@@ -57,26 +57,25 @@ class SimulationTest {
   void faultHasItsEffect(Fault fault) {
     only(fault)
         .withFaults(1, 1)
-        .check(
-            trial -> {
-              var handled = new AtomicInteger();
-              var type = Mistake.account((_, _) -> handled.incrementAndGet());
-              trial.start(new MemoryStore(), type);
-              ActorSystem first = trial.system();
-              trial.request(system -> system.actor(type, "a").ask(new Add(1)));
-              int balance = trial.settle().actor(type, "a").ask(new Add(0));
-              assertEquals(List.of(fault), trial.faults());
-              assertEquals(
-                  switch (fault) {
-                    case CRASH_BEFORE_COMMIT -> List.of(2, 1, true);
-                    case CRASH_AFTER_COMMIT -> List.of(2, 2, true);
-                    case STORE_OUTAGE, REPEATED_REQUEST -> List.of(2, 2, false);
-                    case MOVE -> List.of(2, 1, false);
-                    case RESTART -> List.of(1, 1, true);
-                    default -> List.of(1, 1, false);
-                  },
-                  List.of(handled.get(), balance, first.isTerminated()));
-            });
+        .check(trial -> {
+          var handled = new AtomicInteger();
+          var type = Mistake.account((_, _) -> handled.incrementAndGet());
+          trial.start(new MemoryStore(), type);
+          ActorSystem first = trial.system();
+          trial.request(system -> system.actor(type, "a").ask(new Add(1)));
+          int balance = trial.settle().actor(type, "a").ask(new Add(0));
+          assertEquals(List.of(fault), trial.faults());
+          assertEquals(
+              switch (fault) {
+                case CRASH_BEFORE_COMMIT -> List.of(2, 1, true);
+                case CRASH_AFTER_COMMIT -> List.of(2, 2, true);
+                case STORE_OUTAGE, REPEATED_REQUEST -> List.of(2, 2, false);
+                case MOVE -> List.of(2, 1, false);
+                case RESTART -> List.of(1, 1, true);
+                default -> List.of(1, 1, false);
+              },
+              List.of(handled.get(), balance, first.isTerminated()));
+        });
   }
 
   @ParameterizedTest
@@ -84,16 +83,15 @@ class SimulationTest {
   void faultOfAServiceHasItsEffect(Fault fault, int effects, boolean takesAMinute) {
     only(fault)
         .withFaults(1, 1)
-        .check(
-            trial -> {
-              var calls = new AtomicInteger();
-              Runnable service = trial.service(Runnable.class, calls::incrementAndGet);
-              trial.start(new MemoryStore(), ACCOUNT);
-              Instant later = trial.clock().instant().plusSeconds(59);
-              trial.submit(_ -> service.run());
-              assertEquals(effects, calls.get());
-              assertEquals(takesAMinute, trial.clock().instant().isAfter(later));
-            });
+        .check(trial -> {
+          var calls = new AtomicInteger();
+          Runnable service = trial.service(Runnable.class, calls::incrementAndGet);
+          trial.start(new MemoryStore(), ACCOUNT);
+          Instant later = trial.clock().instant().plusSeconds(59);
+          trial.submit(_ -> service.run());
+          assertEquals(effects, calls.get());
+          assertEquals(takesAMinute, trial.clock().instant().isAfter(later));
+        });
   }
 
   @Test
@@ -105,11 +103,10 @@ class SimulationTest {
   private static List<Integer> repeatedRequests(long seed) {
     List<Integer> sent = new ArrayList<>();
     ONCE.withSeed(seed)
-        .check(
-            trial -> {
-              trial.start(new MemoryStore(), ACCOUNT);
-              IntStream.range(0, 30).forEach(i -> trial.submit(_ -> sent.add(i)));
-            });
+        .check(trial -> {
+          trial.start(new MemoryStore(), ACCOUNT);
+          IntStream.range(0, 30).forEach(i -> trial.submit(_ -> sent.add(i)));
+        });
     return sent;
   }
 
@@ -120,7 +117,8 @@ class SimulationTest {
         (2 of 5):
           REPEATED_REQUEST at request 2 of the scenario
           REPEATED_REQUEST at request 4 of the scenario
-        Repeat it with withSeed(17)""",
+        Repeat it with withSeed(17)\
+        """,
         ONCE.withSeed(17).withFaults(5, 1),
         trial -> {
           int[] sent = new int[5];
@@ -133,10 +131,9 @@ class SimulationTest {
   @Test
   void stuckWorkflowFailsTheTrial() {
     var type =
-        workflow(
-            _ -> {
-              throw new IllegalStateException("a typo");
-            });
+        workflow(_ -> {
+          throw new IllegalStateException("a typo");
+        });
     assertFails(
         "a typo",
         ONCE,
@@ -193,32 +190,29 @@ class SimulationTest {
         };
     var orders =
         ActorType.of("order", Order.class, () -> standing).withState(Integer.class).durable();
-    SEEDS.check(
-        trial -> {
-          trial.start(new MemoryStore(), orders, relay, ACCOUNT);
-          trial.request(system -> system.actor(orders, "o").askOnce("1", new Order.Place()));
-          assertEquals(0, trial.settle().actor(ACCOUNT, "a").ask(new Add(0)));
-          trial.sleep(Duration.ofDays(7));
-          assertEquals(5, trial.settle().actor(ACCOUNT, "a").ask(new Add(0)));
-        });
+    SEEDS.check(trial -> {
+      trial.start(new MemoryStore(), orders, relay, ACCOUNT);
+      trial.request(system -> system.actor(orders, "o").askOnce("1", new Order.Place()));
+      assertEquals(0, trial.settle().actor(ACCOUNT, "a").ask(new Add(0)));
+      trial.sleep(Duration.ofDays(7));
+      assertEquals(5, trial.settle().actor(ACCOUNT, "a").ask(new Add(0)));
+    });
   }
 
   @Test
   void settleWaitsForTheRateOfALimit() {
     Limit limit = Limit.of("bank").withRate(1, Duration.ofSeconds(30));
     ONCE.without(Fault.values())
-        .check(
-            trial -> {
-              var calls = new AtomicInteger();
-              var type =
-                  workflow(
-                      flow ->
-                          flow.run("call", _ -> calls.incrementAndGet(), StepOptions.limit(limit)));
-              trial.start(new MemoryStore(), type.actors(), limit.actors());
-              trial.clients(3, i -> trial.request(system -> type.on(system, "o" + i).start(1)));
-              ActorSystem _ = trial.settle();
-              assertEquals(3, calls.get());
-            });
+        .check(trial -> {
+          var calls = new AtomicInteger();
+          var type =
+              workflow(
+                  flow -> flow.run("call", _ -> calls.incrementAndGet(), StepOptions.limit(limit)));
+          trial.start(new MemoryStore(), type.actors(), limit.actors());
+          trial.clients(3, i -> trial.request(system -> type.on(system, "o" + i).start(1)));
+          ActorSystem _ = trial.settle();
+          assertEquals(3, calls.get());
+        });
   }
 
   sealed interface Order {
@@ -231,42 +225,41 @@ class SimulationTest {
   @Tag("long")
   void slowParallelStepsWithLimitsAndMessagesPass() {
     Limit limit = Limit.of("bank").withMaxRunning(1);
-    SEEDS.check(
-        trial -> {
-          var fake = new FakeBank();
-          Bank bank = trial.service(Bank.class, fake);
-          Workflow.Step<Done> charge =
-              key -> {
-                trial.sleep(Duration.ofSeconds(2));
-                bank.charge(key, "a", 1);
-                return Done.DONE;
-              };
-          var type =
-              workflow(
-                      flow -> {
-                        String _ = flow.receive(String.class, Duration.ofHours(1)).orElseThrow();
-                        flow.all(
-                            flow.async("one", Done.class, charge, StepOptions.limit(limit)),
-                            flow.async("two", Done.class, charge));
-                        int _ = flow.ask("book", ACCOUNT, "a", new Add(2));
-                      })
-                  .withMessages(String.class)
-                  .withKeepTrying(Duration.ZERO)
-                  .withMaxRunning(1);
-          trial.start(new MemoryStore(), type.actors(), limit.actors(), ACCOUNT);
-          trial.clients(
-              2,
-              i -> {
-                trial.request(system -> type.on(system, "o" + i).start(1));
-                trial.submit(system -> type.on(system, "o" + i).deliver("mail", "approved"));
-              });
-          ActorSystem system = trial.settle();
-          for (String name : List.of("o0", "o1")) {
-            var status = type.on(system, name).status();
-            assertEquals(Phase.DONE, status.phase(), status::toString);
-          }
-          assertEquals(4, system.actor(ACCOUNT, "a").ask(new Add(0)));
-          assertEquals(4, fake.total());
-        });
+    SEEDS.check(trial -> {
+      var fake = new FakeBank();
+      Bank bank = trial.service(Bank.class, fake);
+      Workflow.Step<Done> charge =
+          key -> {
+            trial.sleep(Duration.ofSeconds(2));
+            bank.charge(key, "a", 1);
+            return Done.DONE;
+          };
+      var type =
+          workflow(
+                  flow -> {
+                    String _ = flow.receive(String.class, Duration.ofHours(1)).orElseThrow();
+                    flow.all(
+                        flow.async("one", Done.class, charge, StepOptions.limit(limit)),
+                        flow.async("two", Done.class, charge));
+                    int _ = flow.ask("book", ACCOUNT, "a", new Add(2));
+                  })
+              .withMessages(String.class)
+              .withKeepTrying(Duration.ZERO)
+              .withMaxRunning(1);
+      trial.start(new MemoryStore(), type.actors(), limit.actors(), ACCOUNT);
+      trial.clients(
+          2,
+          i -> {
+            trial.request(system -> type.on(system, "o" + i).start(1));
+            trial.submit(system -> type.on(system, "o" + i).deliver("mail", "approved"));
+          });
+      ActorSystem system = trial.settle();
+      for (String name : List.of("o0", "o1")) {
+        var status = type.on(system, name).status();
+        assertEquals(Phase.DONE, status.phase(), status::toString);
+      }
+      assertEquals(4, system.actor(ACCOUNT, "a").ask(new Add(0)));
+      assertEquals(4, fake.total());
+    });
   }
 }

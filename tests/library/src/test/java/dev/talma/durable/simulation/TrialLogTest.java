@@ -39,15 +39,14 @@ class TrialLogTest {
   private void simulate(int failing) {
     Simulation.defaults()
         .withSeeds(3)
-        .check(
-            trial -> {
-              int number = trials.incrementAndGet();
-              trial.start(new MemoryStore());
-              talma.error("trial {}", number);
-              if (number == failing) {
-                throw new AssertionError("on purpose");
-              }
-            });
+        .check(trial -> {
+          int number = trials.incrementAndGet();
+          trial.start(new MemoryStore());
+          talma.error("trial {}", number);
+          if (number == failing) {
+            throw new AssertionError("on purpose");
+          }
+        });
   }
 
   private List<String> shown() {

@@ -74,7 +74,8 @@ class AcceptedCallsTest extends OnPostgres {
     sql(
         """
         select talma_start('cart', 'a', '{"item": "tea", "quantity": 2}');
-        select talma_deliver('cart', 'a', '1', 'Line', '{"item": "jam", "gift": true}')""");
+        select talma_deliver('cart', 'a', '1', 'Line', '{"item": "jam", "gift": true}')\
+        """);
     awaitRows(
         "select result #>> '{}' from talma_workflows",
         new Line("tea", 2, false) + " " + new Line("jam", 1, true));

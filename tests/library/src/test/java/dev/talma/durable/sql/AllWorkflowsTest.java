@@ -102,7 +102,8 @@ class AllWorkflowsTest extends OnPostgres {
         select type, n, epoch, revision, changed, body, case n % 100 when 0 then 'STUCK' else label end
         from talma_state, generate_series(1, 3000) as n where type = 'checkout';
         create table orders as select n as id, n / 10 as customer from generate_series(1, 3000) as n;
-        analyze talma_state, orders""");
+        analyze talma_state, orders\
+        """);
     List<String> queries =
         Stream.of(Files.readString(Path.of("../../docs/reference/sql.md")).split("```(sql\n)?"))
             .filter(it -> it.startsWith("select") && it.contains("talma_all_workflows"))
@@ -150,7 +151,8 @@ class AllWorkflowsTest extends OnPostgres {
     sql(
         """
         grant select, insert, update, delete on all tables in schema public to %1$s;
-        grant usage, update on all sequences in schema public to %1$s"""
+        grant usage, update on all sequences in schema public to %1$s\
+        """
             .formatted(role));
     checkOut(as(role), "1");
     assertEquals(List.of(), sql(VIEWS));

@@ -111,15 +111,14 @@ class ColumnsTest extends OnPostgres {
                 "desk",
                 Row.class,
                 () ->
-                    Actor.<Row>handler(
-                        () ->
-                            (row, _) -> {
-                              for (var each : Row.class.getRecordComponents()) {
-                                ((Optional<?>) each.getAccessor().invoke(row))
-                                    .map(it -> it instanceof byte[] bytes ? hex(bytes) : it)
-                                    .ifPresent(arrived::add);
-                              }
-                            }))
+                    Actor.<Row>handler(() ->
+                        (row, _) -> {
+                          for (var each : Row.class.getRecordComponents()) {
+                            ((Optional<?>) each.getAccessor().invoke(row))
+                                .map(it -> it instanceof byte[] bytes ? hex(bytes) : it)
+                                .ifPresent(arrived::add);
+                          }
+                        }))
             .withState(Integer.class)
             .durable()
             .withSqlMessages(Row.class));
@@ -203,7 +202,8 @@ class ColumnsTest extends OnPostgres {
         create role %1$s login;
         grant usage on schema %2$s to %1$s;
         create function tell() returns trigger language plpgsql security definer as $$
-        begin perform talma_send('desk', 'a', 'Row', to_jsonb(new)); return null; end $$"""
+        begin perform talma_send('desk', 'a', 'Row', to_jsonb(new)); return null; end $$\
+        """
             .formatted(role, source.getCurrentSchema()));
     try (Connection owner = source.getConnection();
         Connection clerk = as(role).getConnection()) {
@@ -214,7 +214,8 @@ class ColumnsTest extends OnPostgres {
             drop table if exists form;
             create table form (the_%s %s);
             create trigger tell after insert on form for each row execute function tell();
-            grant insert on form to %s"""
+            grant insert on form to %s\
+            """
                 .formatted(kind.field, kind.column, role));
         for (int i = 0; i < 40 * Integer.getInteger("talma.rounds", 1); i++) {
           Object value = kind.value.get();
@@ -313,7 +314,8 @@ class ColumnsTest extends OnPostgres {
         day|'--02-30'
         address|'192.0.2'|'192.0.2.0/24'
         stage|'old'|0|'-new'
-        counts|{'new': 1, 'NEW': 2}|{'new': null}|[1]""";
+        counts|{'new': 1, 'NEW': 2}|{'new': null}|[1]\
+        """;
     try (Connection on = source.getConnection()) {
       for (String line : misses.lines().toList()) {
         List<String> cells = List.of(line.split("\\|", -1));

@@ -95,7 +95,8 @@ class FunctionRightsTest extends OnPostgres {
           """
           create function pg_temp.trap() returns boolean language plpgsql as $$
           begin raise 'ran as %', current_user; end $$;
-          create domain pg_temp.text as pg_catalog.text check (pg_temp.trap())""");
+          create domain pg_temp.text as pg_catalog.text check (pg_temp.trap())\
+          """);
       String helper = "select talma_read_scalar('1', '{\"is\": \"whole\"}')";
       if (mayCallHelpers) {
         assertEquals(List.of("1"), sql(session, helper));
@@ -115,7 +116,8 @@ class FunctionRightsTest extends OnPostgres {
     sql(
         """
         create role %1$s; grant usage on schema %2$s to %1$s;
-        grant all on all tables in schema %2$s to %1$s; alter function talma_send owner to %1$s"""
+        grant all on all tables in schema %2$s to %1$s; alter function talma_send owner to %1$s\
+        """
             .formatted(first, source.getCurrentSchema()));
     stop();
     sql(Stores.postgresSql());

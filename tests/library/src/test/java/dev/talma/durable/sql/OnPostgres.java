@@ -76,7 +76,8 @@ abstract class OnPostgres {
         create role %1$s login;
         grant usage on schema %2$s to %1$s;
         grant execute on function talma_send, talma_start, talma_deliver to %1$s;
-        grant select on talma_workflows, talma_examples to %1$s"""
+        grant select on talma_workflows, talma_examples to %1$s\
+        """
             .formatted(role, source.getCurrentSchema()));
     return as(role);
   }

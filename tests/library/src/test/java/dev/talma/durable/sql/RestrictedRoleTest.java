@@ -91,10 +91,11 @@ class RestrictedRoleTest extends OnPostgres {
     sql(Stores.postgresSql() + Cluster.postgresSql());
     sql(
         """
-      create role %1$s login;
-      grant usage on schema %2$s to %1$s;
-      grant select, insert, update, delete on all tables in schema %2$s to %1$s;
-      grant usage, update on all sequences in schema %2$s to %1$s"""
+        create role %1$s login;
+        grant usage on schema %2$s to %1$s;
+        grant select, insert, update, delete on all tables in schema %2$s to %1$s;
+        grant usage, update on all sequences in schema %2$s to %1$s\
+        """
             .formatted(role, source.getCurrentSchema()));
     app = as(role);
   }
@@ -139,12 +140,11 @@ class RestrictedRoleTest extends OnPostgres {
     ActorType<?>[] types = {TILL, limit.actors(), sales.actors(), order.actors()};
     if (isNode) {
       Cluster node =
-          Cluster.join(
-              c ->
-                  c.withPostgres(app)
-                      .withTiming(Timing.wan())
-                      .withTypes(types)
-                      .withSystem(s -> s.withStore(newStore()).withAskTimeout(PATIENCE)));
+          Cluster.join(c ->
+              c.withPostgres(app)
+                  .withTiming(Timing.wan())
+                  .withTypes(types)
+                  .withSystem(s -> s.withStore(newStore()).withAskTimeout(PATIENCE)));
       system = node;
       assertTrue(node.awaitReady(PATIENCE));
       node.lock("invoices", PATIENCE).orElseThrow().close();

@@ -144,7 +144,8 @@ class RolesAndPoolersTest {
           """
           select count(*) from orders left join (
             select phase, coalesce(%s, 0) as number from talma_workflows) as w on number = id
-          where phase = 'DONE' and number is not null"""
+          where phase = 'DONE' and number is not null\
+          """
               .formatted(number);
       assertEquals(List.of("20"), sql(restricted, report));
     }

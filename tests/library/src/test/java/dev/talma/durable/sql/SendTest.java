@@ -39,7 +39,8 @@ class SendTest extends OnPostgres {
       """
       {"type": "final", "due": "2027-01-31T08:00:00+00:00", "lines": {"tea": 1.50},
        "means": [{"type": "Card", "type_": "debit"}, {"type": "Cash"}],
-       "folder": {"name": "a", "inner": [{"name": "b", "inner": []}]}}""";
+       "folder": {"name": "a", "inner": [{"name": "b", "inner": []}]}}\
+      """;
 
   private static String deposit(String type, String name, int cents) {
     return "select talma_send('%s', '%s', 'Deposit', '{\"cents\": %d}')"
@@ -223,7 +224,8 @@ class SendTest extends OnPostgres {
     sql(
         """
         grant all on all tables in schema %1$s to %2$s;
-        grant all on all sequences in schema %1$s to %2$s"""
+        grant all on all sequences in schema %1$s to %2$s\
+        """
             .formatted(source.getCurrentSchema(), program.getUser()));
     return program;
   }
@@ -325,7 +327,8 @@ class SendTest extends OnPostgres {
             .withSqlMessages(Sample.class));
     String send =
         """
-        select talma_send('lab', 'a', 'Sample', '{"size": 1, "weight": 1, "names": {}, "tags": ["a", "a"], "data": []}'::jsonb || %s)""";
+        select talma_send('lab', 'a', 'Sample', '{"size": 1, "weight": 1, "names": {}, "tags": ["a", "a"], "data": []}'::jsonb || %s)\
+        """;
     assertRefused(source, send.formatted("'{\"size\": 1e400}'"), "a double can hold");
     assertRefused(source, send.formatted("'{\"weight\": -1e400}'"), "a float can hold");
     assertRefused(

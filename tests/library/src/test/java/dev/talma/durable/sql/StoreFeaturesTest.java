@@ -60,12 +60,11 @@ class StoreFeaturesTest extends OnPostgres {
     try (Store store = Stores.postgres(source)) {
       Simulation.defaults()
           .withSeed(1)
-          .check(
-              trial -> {
-                trial.start(store, Shop.ACCOUNT);
-                var _ = trial.request(it -> it.actor(Shop.ACCOUNT, "ann").ask(new Shop.History()));
-                assertEquals(List.of("1"), sql(INSTANCES));
-              });
+          .check(trial -> {
+            trial.start(store, Shop.ACCOUNT);
+            var _ = trial.request(it -> it.actor(Shop.ACCOUNT, "ann").ask(new Shop.History()));
+            assertEquals(List.of("1"), sql(INSTANCES));
+          });
     }
   }
 

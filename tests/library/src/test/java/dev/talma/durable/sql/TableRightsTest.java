@@ -30,14 +30,16 @@ class TableRightsTest {
       end $$;
       alter default privileges grant all on tables to public, anon, anonymous, web_anon, authenticated, rights_app;
       alter default privileges grant all on sequences to public, anon, anonymous, web_anon, authenticated, rights_app;
-      create table talma_notes (text text)""";
+      create table talma_notes (text text)\
+      """;
 
   private static final String OPEN =
       """
       select coalesce(string_agg(distinct relname, ' '), '') from pg_class, unnest(array['anon', 'anonymous', 'web_anon', 'authenticated']) as visitor
       where relname like 'talma%' and case when relkind = 'S' then has_sequence_privilege(visitor, oid, 'usage, select, update')
         when relkind in ('r', 'v') then has_any_column_privilege(visitor, oid, 'select, insert, update')
-          or has_table_privilege(visitor, oid, 'delete, truncate, trigger') end""";
+          or has_table_privilege(visitor, oid, 'delete, truncate, trigger') end\
+      """;
 
   private static String run(PGSimpleDataSource database, String sql) throws SQLException {
     try (var connection = database.getConnection();
@@ -58,11 +60,10 @@ class TableRightsTest {
             Done.class,
             (_, flow) -> flow.transaction("book", Done.class, other, _ -> Done.DONE));
     try (Cluster node =
-        Cluster.join(
-            c ->
-                c.withPostgres(database)
-                    .withSystem(s -> s.withStore(Stores.postgres(database)))
-                    .withTypes(orders.actors()))) {
+        Cluster.join(c ->
+            c.withPostgres(database)
+                .withSystem(s -> s.withStore(Stores.postgres(database)))
+                .withTypes(orders.actors()))) {
       assertTrue(node.awaitReady(PATIENCE));
       assertEquals(Done.DONE, orders.on(node, id).start("lamp").result(PATIENCE));
     }

@@ -227,7 +227,8 @@ class WorkflowCallsTest extends OnPostgres {
           create function pg_temp.pair(text, text) returns boolean language plpgsql immutable as $$
           begin return pg_temp.sees($1); end $$;
           create operator pg_temp.<<< (function = pg_temp.pair, leftarg = text, rightarg = text, restrict = scalarltsel);
-          set enable_nestloop = off""");
+          set enable_nestloop = off\
+          """);
       sql("analyze talma_state");
       assertEquals(
           List.of("a"),
@@ -256,7 +257,8 @@ class WorkflowCallsTest extends OnPostgres {
       sql(
           """
           select talma_start('checkout', 'n' || i, '{"item": "tea"}') from generate_series(1, 30) as i;
-          select talma_deliver('checkout', 'n' || i, '1', 'Approved', '{"by": "sales"}') from generate_series(1, 30) as i""");
+          select talma_deliver('checkout', 'n' || i, '1', 'Approved', '{"by": "sales"}') from generate_series(1, 30) as i\
+          """);
       cluster.crash(cluster.node(0));
       awaitRows("select count(*) from talma_workflows where phase = 'DONE'", "30");
       assertEquals(0, cluster.node(0).parkedWork().count());

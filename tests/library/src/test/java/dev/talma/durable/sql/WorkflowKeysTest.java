@@ -77,7 +77,8 @@ class WorkflowKeysTest extends OnPostgres {
         insert into talma_state (type, name, epoch, revision, changed, body, label)
           select type, c.name, epoch, revision, changed, body, label from talma_state, copies as c;
         insert into talma_entry (type, name, number, tag, body, times)
-          select type, c.name, 1, tag, to_json(customer), start || ' 0 0' from talma_entry, copies as c where number = 1"""
+          select type, c.name, 1, tag, to_json(customer), start || ' 0 0' from talma_entry, copies as c where number = 1\
+        """
             .formatted(count));
   }
 
@@ -179,7 +180,8 @@ class WorkflowKeysTest extends OnPostgres {
         insert into talma_index select 'order', name, 'customer', customer from copies;
         insert into talma_index select 'order', name, 'customer=' || customer,
           to_char(timestamp 'epoch' + start * interval '1 ms', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') from copies;
-        update talma_state set label = 'STUCK' where name in ('2', '3', '4')""");
+        update talma_state set label = 'STUCK' where name in ('2', '3', '4')\
+        """);
 
     assertPagesReadFewRows(); // as after an import
     sql("analyze talma_state, talma_entry, talma_index");
@@ -219,14 +221,13 @@ class WorkflowKeysTest extends OnPostgres {
 
   /// Makes the two calls of `find` without a system, whose background jobs would read rows, too.
   private int page(InputIndexes.Selection selection, InputIndexes.Period started) {
-    return withIndexes(
-        store ->
-            store
-                .contents(
-                    store.newest(selection, started, "", 50).stream()
-                        .map(it -> it.row().actor())
-                        .toList())
-                .size());
+    return withIndexes(store ->
+        store
+            .contents(
+                store.newest(selection, started, "", 50).stream()
+                    .map(it -> it.row().actor())
+                    .toList())
+            .size());
   }
 
   private int withIndexes(ToIntFunction<InputIndexes> call) {
@@ -256,7 +257,8 @@ class WorkflowKeysTest extends OnPostgres {
     String sums =
         """
         select unnest(array[sum(pg_stat_get_tuples_returned(oid)), sum(pg_stat_get_blocks_fetched(oid))]) from pg_class
-        where relnamespace = current_schema::regnamespace and relname ~ '^talma_(state|entry|index)'""";
+        where relnamespace = current_schema::regnamespace and relname ~ '^talma_(state|entry|index)'\
+        """;
     return sql(sums).stream().mapToLong(Long::parseLong).toArray();
   }
 }

@@ -1,8 +1,8 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.AtDesk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
 import dev.talma.testkit.Await;
 import java.util.List;

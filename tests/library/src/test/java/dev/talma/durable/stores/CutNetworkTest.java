@@ -1,9 +1,9 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Bank;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.faults.ProxiedNodes;
+import dev.talma.durable.Bank;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -34,12 +34,11 @@ class CutNetworkTest {
   void nodesLoseAndRepeatNothingWhileNetworkIsCut() throws Exception {
     PGSimpleDataSource source = TestPostgres.newSchema();
     try (var nodes =
-            new ProxiedNodes(
-                settings ->
-                    settings
-                        .withTiming(Timing.local())
-                        .withTypes(Bank.ACCOUNT)
-                        .withSystem(system -> system.withStore(Stores.postgres(source))));
+            new ProxiedNodes(settings ->
+                settings
+                    .withTiming(Timing.local())
+                    .withTypes(Bank.ACCOUNT)
+                    .withSystem(system -> system.withStore(Stores.postgres(source))));
         AutoCloseable _ = () -> closes = true) { // the clients end before the nodes
       nodes.start("a", "b");
       AtomicInteger atA = startClients(nodes.node("a"), 0);

@@ -1,15 +1,15 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Storage;
-import dev.talma.durable.JournalEntry;
-import dev.talma.durable.AtDesk;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorType;
 import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.AtDesk;
 import dev.talma.durable.Desk.Job;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Storage;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Namespace;
-import dev.talma.durable.BankReplica;
-import dev.talma.durable.BankProcess;
-import dev.talma.durable.Bank;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
+import dev.talma.durable.Bank;
+import dev.talma.durable.BankProcess;
+import dev.talma.durable.BankReplica;
+import dev.talma.durable.Namespace;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.support.JavaProcess;
 import dev.talma.upgrade.ReleasedCode;

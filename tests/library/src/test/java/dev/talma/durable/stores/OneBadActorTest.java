@@ -1,11 +1,5 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Store;
-import dev.talma.durable.Spy;
-import dev.talma.durable.Change;
-import dev.talma.durable.BlockedActorsException;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
+import dev.talma.durable.Account;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.BlockedActorsException;
+import dev.talma.durable.Change;
+import dev.talma.durable.Spy;
+import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;

@@ -1,9 +1,5 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Store;
-import dev.talma.durable.Rows;
-import dev.talma.durable.IndexStore;
-import dev.talma.durable.Index;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +10,10 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.Index;
+import dev.talma.durable.IndexStore;
+import dev.talma.durable.Rows;
+import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
@@ -130,17 +130,16 @@ class PostgresCostsTest {
                 "book",
                 Put.class,
                 () ->
-                    Actor.<Put>handler(
-                        () ->
-                            (put, ctx) -> {
-                              switch (put.text()) {
-                                case "remove" -> ctx.rows(lines).remove("1");
-                                case "clear" -> ctx.rows(lines).clear();
-                                case "delete" -> ctx.deleteState();
-                                default -> ctx.rows(lines).put("1", 1);
-                              }
-                              ctx.reply(put, "");
-                            }))
+                    Actor.<Put>handler(() ->
+                        (put, ctx) -> {
+                          switch (put.text()) {
+                            case "remove" -> ctx.rows(lines).remove("1");
+                            case "clear" -> ctx.rows(lines).clear();
+                            case "delete" -> ctx.deleteState();
+                            default -> ctx.rows(lines).put("1", 1);
+                          }
+                          ctx.reply(put, "");
+                        }))
             .withState(Integer.class)
             .durable()
             .withRows(lines);
@@ -181,7 +180,8 @@ class PostgresCostsTest {
         insert into talma_state (type, name, epoch, revision, changed, body)
           select 'note', n, 1, 1, now(), '"same"' from generate_series(1, %1$d) as n;
         insert into talma_index select 'note', n, 'text', 'same' from generate_series(1, %1$d) as n;
-        insert into talma_indexed select 'note', n, 'text', 1 from generate_series(1, %1$d) as n"""
+        insert into talma_indexed select 'note', n, 'text', 1 from generate_series(1, %1$d) as n\
+        """
             .formatted(rows));
     AtomicInteger scans = new AtomicInteger();
     AtomicInteger pages = new AtomicInteger();

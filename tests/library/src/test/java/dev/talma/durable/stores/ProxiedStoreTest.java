@@ -1,11 +1,11 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.StoreException;
-import dev.talma.durable.Store;
-import dev.talma.durable.Spy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
+import dev.talma.durable.Spy;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
 import java.lang.reflect.Method;

@@ -1,14 +1,14 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.Store;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.NodeLostException;
+import dev.talma.durable.Account;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import java.nio.file.Path;

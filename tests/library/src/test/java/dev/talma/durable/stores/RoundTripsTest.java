@@ -1,17 +1,5 @@
 package dev.talma.durable.stores;
 
-import dev.talma.durable.StoredTimer;
-import dev.talma.durable.StoredReply;
-import dev.talma.durable.StoredMessage;
-import dev.talma.durable.Store;
-import dev.talma.durable.Rows;
-import dev.talma.durable.Remarks;
-import dev.talma.durable.Loaded;
-import dev.talma.durable.Index;
-import dev.talma.durable.CountingSockets;
-import dev.talma.durable.Change;
-import dev.talma.durable.Attachments;
-import dev.talma.durable.ActorId;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +8,18 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
+import dev.talma.durable.Change;
+import dev.talma.durable.CountingSockets;
+import dev.talma.durable.Index;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Rows;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.StoredTimer;
 import dev.talma.durable.overload.BusyClock;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.store.Stores;
@@ -253,12 +253,11 @@ class RoundTripsTest {
   void callerWhoAsksAfterTheEndTakesOneMoreRoundTrip() {
     start();
     long ofLateCaller =
-        tripsOf(
-            name -> {
-              var workflow = STEPS.on(system, name).start("in");
-              assertDoesNotThrow(() -> CLOCK.pass(WORK.multipliedBy(10)));
-              assertEquals("in", workflow.result(PATIENCE));
-            });
+        tripsOf(name -> {
+          var workflow = STEPS.on(system, name).start("in");
+          assertDoesNotThrow(() -> CLOCK.pass(WORK.multipliedBy(10)));
+          assertEquals("in", workflow.result(PATIENCE));
+        });
     assertEquals(6, ofLateCaller);
   }
 
@@ -272,11 +271,10 @@ class RoundTripsTest {
         Duration.ofMillis(300),
         () -> system.counters().live() == 0);
     long ofSignal =
-        tripsOf(
-            name -> {
-              WAITS.on(system, name).deliver("1", "paid");
-              assertEquals("paid", WAITS.on(system, name).result(PATIENCE));
-            });
+        tripsOf(name -> {
+          WAITS.on(system, name).deliver("1", "paid");
+          assertEquals("paid", WAITS.on(system, name).result(PATIENCE));
+        });
     assertEquals(6, ofSignal);
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -14,6 +13,7 @@ import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.inspect.StepInterceptor;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -74,16 +74,15 @@ class ChildAsStepTest extends WorkflowTestBase {
 
   @Test
   void tiedUndoGetsTheResultThatTheFunctionHasNot() {
-    start(
-        (_, flow) -> {
-          var payment =
-              flow.child(
-                  payments,
-                  flow.name() + "-payment",
-                  "card",
-                  StepOptions.<String>undo((_, paid) -> paid.ifPresent(this::refund)));
-          return flow.receive(Note.class) + payment.get();
-        });
+    start((_, flow) -> {
+      var payment =
+          flow.child(
+              payments,
+              flow.name() + "-payment",
+              "card",
+              StepOptions.<String>undo((_, paid) -> paid.ifPresent(this::refund)));
+      return flow.receive(Note.class) + payment.get();
+    });
     await(payment(), Phase.DONE, "");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("charge", "refund charge"), effects);
@@ -97,11 +96,10 @@ class ChildAsStepTest extends WorkflowTestBase {
           return "17";
         };
     var refundIt = StepOptions.<String>undo((_, paid) -> refund(paid.orElse("nothing")));
-    start(
-        (_, flow) -> {
-          flow.child(payments, "1-payment", "card", refundIt).get();
-          return step(flow, "ship");
-        });
+    start((_, flow) -> {
+      flow.child(payments, "1-payment", "card", refundIt).get();
+      return step(flow, "ship");
+    });
     gate.awaitArrival();
     job().cancel();
     payment().cancel(); // returns when the child has the cancellation, unlike the call above
@@ -165,12 +163,11 @@ class ChildAsStepTest extends WorkflowTestBase {
 
   @Test
   void startOfTheOwnNameUndoesNothing() {
-    start(
-        (_, flow) -> {
-          charge(flow);
-          flow.start(type, flow.name(), "next month");
-          return "over";
-        });
+    start((_, flow) -> {
+      charge(flow);
+      flow.start(type, flow.name(), "next month");
+      return "over";
+    });
     await(Phase.STUCK, "its own name");
     assertEquals(List.of("charge"), effects);
   }

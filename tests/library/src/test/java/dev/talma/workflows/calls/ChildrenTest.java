@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.durable.ActorId;
@@ -10,6 +9,7 @@ import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -42,24 +42,23 @@ class ChildrenTest extends WorkflowTestBase {
 
   @Test
   void undosOfParentFollowThoseOfItsChildAndEndedChildProtectsNoLaterUndo() {
-    start(
-        (input, flow) ->
-            switch (input) {
-              case "in" -> {
-                child(flow, type, "mail", "mail");
-                charge(flow);
-                flow.receive(Approved.class);
-                yield child(flow, type, "child", "room").get();
-              }
-              case "mail" -> {
-                flow.pivot("sent");
-                yield "sent";
-              }
-              default -> {
-                flow.undo("room", _ -> effect("room is free"));
-                yield flow.receive(Note.class).text();
-              }
-            });
+    start((input, flow) ->
+        switch (input) {
+          case "in" -> {
+            child(flow, type, "mail", "mail");
+            charge(flow);
+            flow.receive(Approved.class);
+            yield child(flow, type, "child", "room").get();
+          }
+          case "mail" -> {
+            flow.pivot("sent");
+            yield "sent";
+          }
+          default -> {
+            flow.undo("room", _ -> effect("room is free"));
+            yield flow.receive(Note.class).text();
+          }
+        });
     await(job("mail"), Phase.DONE, "");
     await(Phase.WAITING, "Approved");
     job().deliver("1", new Approved("Ada"));

@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,12 +73,11 @@ class DeclaredChildrenTest extends WorkflowTestBase {
   }
 
   private void startWith(StepOptions<String> declaration) {
-    start(
-        (_, flow) -> {
-          reserve(flow);
-          flow.child(payments, "1-payment", "card", declaration);
-          throw new WorkflowFailedException(flow.receive(Note.class).text());
-        });
+    start((_, flow) -> {
+      reserve(flow);
+      flow.child(payments, "1-payment", "card", declaration);
+      throw new WorkflowFailedException(flow.receive(Note.class).text());
+    });
   }
 
   @Test
@@ -122,11 +121,10 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void cancellationWaitsForAChildPastItsPivotAndCompensatesIt() {
-    start(
-        (_, flow) -> {
-          reserve(flow);
-          return pay(flow).get();
-        });
+    start((_, flow) -> {
+      reserve(flow);
+      return pay(flow).get();
+    });
     await(payment(), Phase.WAITING, "Note");
     job().cancel();
     crashAndRestart();
@@ -137,14 +135,13 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void childThatFailsPastItsPivotStopsTheFallbackUntilTheOperatorHelps() {
-    start(
-        (_, flow) -> {
-          try {
-            return pay(flow).get();
-          } catch (StepFailedException _) {
-            return step(flow, "wallet");
-          }
-        });
+    start((_, flow) -> {
+      try {
+        return pay(flow).get();
+      } catch (StepFailedException _) {
+        return step(flow, "wallet");
+      }
+    });
     await(payment(), Phase.WAITING, "Note");
     payment().deliver("1", new Note("fail"));
     await(Phase.STUCK, "nobody has undone its work");
@@ -156,12 +153,11 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void abandonedChildStopsAllUndosUntilTheOperatorHelps() {
-    start(
-        (_, flow) -> {
-          pay(flow);
-          reserve(flow);
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      pay(flow);
+      reserve(flow);
+      return flow.receive(Note.class).text();
+    });
     await(payment(), Phase.WAITING, "Note");
     await(Phase.WAITING, "Note");
     payment().abandon();
@@ -175,15 +171,14 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void childThatLosesAgainstATimerIsCompensatedBeforeTheReturn() {
-    start(
-        (_, flow) -> {
-          var card = pay(flow);
-          if (!flow.any(card, flow.timer("too slow", Duration.ofSeconds(30))).equals(card)) {
-            card.cancel();
-            return step(flow, "wallet");
-          }
-          return card.get();
-        });
+    start((_, flow) -> {
+      var card = pay(flow);
+      if (!flow.any(card, flow.timer("too slow", Duration.ofSeconds(30))).equals(card)) {
+        card.cancel();
+        return step(flow, "wallet");
+      }
+      return card.get();
+    });
     await(payment(), Phase.WAITING, "Note");
     pass(await(Phase.WAITING, "too slow"));
     awaitEffects("card", "wallet");
@@ -194,11 +189,10 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void childThatNobodyAwaitsStandsAndEndsBeforeItsParent() {
-    start(
-        (_, flow) -> {
-          pay(flow);
-          return "ordered";
-        });
+    start((_, flow) -> {
+      pay(flow);
+      return "ordered";
+    });
     await(payment(), Phase.WAITING, "Note");
     await(Phase.WAITING, "payment:1-payment");
     payment().deliver("1", new Note("17"));
@@ -215,11 +209,10 @@ class DeclaredChildrenTest extends WorkflowTestBase {
   void secondStartOfAnOpenChildIsAMisuseAndItsUndoRunsOnce() {
     child = (_, flow) -> flow.receive(Note.class).text();
     StepOptions<String> refund = StepOptions.undo((_, _) -> effect("refund"));
-    start(
-        (_, flow) -> {
-          flow.child(payments, "1-payment", "card", refund);
-          return flow.child(payments, "1-payment", "card", refund).get();
-        });
+    start((_, flow) -> {
+      flow.child(payments, "1-payment", "card", refund);
+      return flow.child(payments, "1-payment", "card", refund).get();
+    });
     awaitMisuse("is started a second time");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("refund"), effects);
@@ -229,57 +222,52 @@ class DeclaredChildrenTest extends WorkflowTestBase {
   void secondStartOfAFinishedChildIsAMisuse() {
     child = (_, _) -> effect("card");
     StepOptions<String> refund = StepOptions.undo((_, _) -> effect("refund"));
-    start(
-        (_, flow) -> {
-          String _ = flow.child(payments, "1-payment", "card", refund).get();
-          return flow.child(payments, "1-payment", "card", refund).get();
-        });
+    start((_, flow) -> {
+      String _ = flow.child(payments, "1-payment", "card", refund).get();
+      return flow.child(payments, "1-payment", "card", refund).get();
+    });
     awaitMisuse("is started a second time");
     assertEquals(List.of("card"), effects);
   }
 
   @Test
   void secondStartOfACancelledChildIsAMisuse() {
-    start(
-        (_, flow) -> {
-          pay(flow).cancel();
-          return pay(flow).get();
-        });
+    start((_, flow) -> {
+      pay(flow).cancel();
+      return pay(flow).get();
+    });
     awaitMisuse("is started a second time");
   }
 
   @Test
   void awaitOfACancelledChildIsAMisuse() {
-    start(
-        (_, flow) -> {
-          pay(flow).cancel();
-          return flow.await(payments, "1-payment");
-        });
+    start((_, flow) -> {
+      pay(flow).cancel();
+      return flow.await(payments, "1-payment");
+    });
     awaitMisuse("is awaited after its promise was cancelled");
   }
 
   @Test
   void awaitResolvesThePromiseSoALaterCancellationRefundsNothing() {
     child = (_, flow) -> step(flow, "card");
-    start(
-        (_, flow) -> {
-          var card = pay(flow);
-          String paid = flow.await(payments, "1-payment");
-          card.cancel();
-          return paid;
-        });
+    start((_, flow) -> {
+      var card = pay(flow);
+      String paid = flow.await(payments, "1-payment");
+      card.cancel();
+      return paid;
+    });
     assertEquals("card", job().result(LONG));
     assertEquals(List.of("card"), effects);
   }
 
   @Test
   void failedParentWaitsForAChildThatWasOpenAtItsPivot() {
-    start(
-        (_, flow) -> {
-          pay(flow);
-          flow.pivot("ordered");
-          throw new WorkflowFailedException("no courier");
-        });
+    start((_, flow) -> {
+      pay(flow);
+      flow.pivot("ordered");
+      throw new WorkflowFailedException("no courier");
+    });
     await(payment(), Phase.WAITING, "Note");
     crashAndRestart();
     payment().deliver("1", new Note("fail"));
@@ -291,12 +279,11 @@ class DeclaredChildrenTest extends WorkflowTestBase {
 
   @Test
   void childThatWasOpenAtThePivotAndSucceedsStandsAfterAFailure() {
-    start(
-        (_, flow) -> {
-          pay(flow);
-          flow.pivot("ordered");
-          throw new WorkflowFailedException("no courier");
-        });
+    start((_, flow) -> {
+      pay(flow);
+      flow.pivot("ordered");
+      throw new WorkflowFailedException("no courier");
+    });
     await(payment(), Phase.WAITING, "Note");
     payment().deliver("1", new Note("17"));
     await(Phase.FAILED, "no courier");
@@ -307,11 +294,10 @@ class DeclaredChildrenTest extends WorkflowTestBase {
   @Test
   void newStartCannotTakeTheRefundedChildOfItsOrigin() {
     child = (_, flow) -> step(flow, "card");
-    start(
-        (_, flow) ->
-            flow.child(payments, "fixed name", "card", StepOptions.undo((_, _) -> effect("refund")))
-                    .get()
-                + flow.receive(Note.class));
+    start((_, flow) ->
+        flow.child(payments, "fixed name", "card", StepOptions.undo((_, _) -> effect("refund")))
+                .get()
+            + flow.receive(Note.class));
     await(Phase.WAITING, "Note");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     await(job().startOver("2", true), Phase.STUCK, "belongs to another parent");

@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +25,7 @@ import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -134,12 +134,11 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayTakesEachReplyFromTheJournal() {
-    startWith(
-        flow ->
-            List.of(
-                wallet(flow).askOnce("fee", new Debit(30)),
-                wallet(flow).askOnce("tax", new Debit(5)),
-                wallet(flow).askOnce("fee", new Debit(30))));
+    startWith(flow ->
+        List.of(
+            wallet(flow).askOnce("fee", new Debit(30)),
+            wallet(flow).askOnce("tax", new Debit(5)),
+            wallet(flow).askOnce("fee", new Debit(30))));
     assertEquals("[30, 35, 30]", replay());
     assertEquals(List.of("debit 30", "debit 5"), effects);
   }
@@ -151,9 +150,8 @@ class KeptCallsTest extends WorkflowTestBase {
     Function<Workflow, Object> tax = flow -> wallet(flow).askOnce("tax", new Debit(5));
     startWith(flow -> List.of(fee.apply(flow), tax.apply(flow)));
     await(Phase.WAITING, "Approved");
-    use(
-        flow ->
-            List.of(wallet(flow).askOnce("new", new Debit(1)), tax.apply(flow), fee.apply(flow)));
+    use(flow ->
+        List.of(wallet(flow).askOnce("new", new Debit(1)), tax.apply(flow), fee.apply(flow)));
     assertTrue(replay().endsWith(", 35, 30]"));
     assertEquals(List.of("debit 30", "debit 5", "debit 1"), effects);
   }
@@ -161,14 +159,13 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayGetsARejectionWithItsClassAndFields() {
-    startWith(
-        flow -> {
-          try {
-            return wallet(flow).askOnce("all", new Debit(TOO_MUCH));
-          } catch (RequestFailedException failed) {
-            return failed.getCause() instanceof NoFunds it ? "lacks " + it.missing : failed;
-          }
-        });
+    startWith(flow -> {
+      try {
+        return wallet(flow).askOnce("all", new Debit(TOO_MUCH));
+      } catch (RequestFailedException failed) {
+        return failed.getCause() instanceof NoFunds it ? "lacks " + it.missing : failed;
+      }
+    });
     assertEquals("lacks 7", replay());
     assertEquals(List.of("debit 999"), effects);
   }
@@ -176,15 +173,14 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayGetsTheFirstReplyToAReusedId() {
-    startWith(
-        flow -> {
-          int _ = wallet(flow).askOnce("fee", new Debit(30));
-          try {
-            return wallet(flow).askOnce("fee", new Debit(40));
-          } catch (RequestFailedException failed) {
-            return ((ReusedIdException) failed.getCause()).firstReply();
-          }
-        });
+    startWith(flow -> {
+      int _ = wallet(flow).askOnce("fee", new Debit(30));
+      try {
+        return wallet(flow).askOnce("fee", new Debit(40));
+      } catch (RequestFailedException failed) {
+        return ((ReusedIdException) failed.getCause()).firstReply();
+      }
+    });
     assertEquals("Optional[30]", replay());
     assertEquals(List.of("debit 30"), effects);
   }
@@ -192,14 +188,13 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayGetsACaughtCrash() {
-    startWith(
-        flow -> {
-          try {
-            return wallet(flow).askOnce("fee", new Debit(CRASH));
-          } catch (TargetStoppedException stopped) {
-            return ((ExitReason.Crashed) stopped.reason()).cause().getMessage();
-          }
-        });
+    startWith(flow -> {
+      try {
+        return wallet(flow).askOnce("fee", new Debit(CRASH));
+      } catch (TargetStoppedException stopped) {
+        return ((ExitReason.Crashed) stopped.reason()).cause().getMessage();
+      }
+    });
     assertEquals("broken", replay());
     assertEquals(List.of("debit -1"), effects);
   }
@@ -207,14 +202,13 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayGetsACaughtTimeout() {
-    startWith(
-        flow -> {
-          try {
-            return wallet(flow).askOnce("fee", new Debit(SLOW), Duration.ofSeconds(1));
-          } catch (AskTimeoutException _) {
-            return "late";
-          }
-        });
+    startWith(flow -> {
+      try {
+        return wallet(flow).askOnce("fee", new Debit(SLOW), Duration.ofSeconds(1));
+      } catch (AskTimeoutException _) {
+        return "late";
+      }
+    });
     gate.awaitArrivals(1);
     advanceUntil("the ask has timed out", () -> job().status().phase() == Phase.WAITING);
     gate.open();
@@ -225,12 +219,11 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void replayStartsAndSignalsNoWorkflowAgain() {
-    startWith(
-        flow -> {
-          var mail = mails.on(flow.system(), receiver).start("hello");
-          mail.deliver("1", new Note("text"));
-          return "sent";
-        });
+    startWith(flow -> {
+      var mail = mails.on(flow.system(), receiver).start("hello");
+      mail.deliver("1", new Note("text"));
+      return "sent";
+    });
     await(Phase.WAITING, "Approved");
     await(mails.on(system(), receiver), Phase.DONE, "");
     assertEquals("sent", replay());
@@ -252,11 +245,10 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void resultOfAStepIsStoredBeforeARequestThatContainsIt() {
-    startWith(
-        flow -> {
-          step(flow, "quote");
-          return wallet(flow).askOnce("fee", new Debit(SLOW));
-        });
+    startWith(flow -> {
+      step(flow, "quote");
+      return wallet(flow).askOnce("fee", new Debit(SLOW));
+    });
     gate.awaitArrivals(1);
     crash();
     gate.open();
@@ -267,15 +259,14 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void failureThatEscapesAfterACancellationMakesTheWorkflowStuck() {
-    startWith(
-        flow -> {
-          try {
-            return flow.receive(Approved.class);
-          } catch (WorkflowCancelledException cancelled) {
-            signal(flow, "1");
-            throw cancelled;
-          }
-        });
+    startWith(flow -> {
+      try {
+        return flow.receive(Approved.class);
+      } catch (WorkflowCancelledException cancelled) {
+        signal(flow, "1");
+        throw cancelled;
+      }
+    });
     await(Phase.WAITING, "Approved");
     job().cancel();
     await(Phase.STUCK, "NotDeliveredException");
@@ -289,19 +280,18 @@ class KeptCallsTest extends WorkflowTestBase {
   @ValueSource(booleans = {false, true})
   @Tag("WF-51")
   void cancellationStaysIfTheFunctionCatchesAFailureAndThrowsAnotherException(boolean fails) {
-    startWith(
-        flow -> {
-          flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
-          try {
-            return flow.receive(Approved.class);
-          } catch (WorkflowCancelledException _) {
-            try {
-              return wallet(flow).askOnce("all", new Debit(TOO_MUCH));
-            } catch (RequestFailedException e) {
-              throw fails ? new WorkflowFailedException("no fee") : new IllegalStateException(e);
-            }
-          }
-        });
+    startWith(flow -> {
+      flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
+      try {
+        return flow.receive(Approved.class);
+      } catch (WorkflowCancelledException _) {
+        try {
+          return wallet(flow).askOnce("all", new Debit(TOO_MUCH));
+        } catch (RequestFailedException e) {
+          throw fails ? new WorkflowFailedException("no fee") : new IllegalStateException(e);
+        }
+      }
+    });
     await(Phase.WAITING, "Approved");
     job().cancel();
     await(Phase.CANCELLED, "");
@@ -311,14 +301,13 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-51")
   void caughtRejectionOfASignalStays() {
-    startWith(
-        flow -> {
-          try {
-            return signal(flow, "1");
-          } catch (NotDeliveredException rejected) {
-            return rejected.reason();
-          }
-        });
+    startWith(flow -> {
+      try {
+        return signal(flow, "1");
+      } catch (NotDeliveredException rejected) {
+        return rejected.reason();
+      }
+    });
     await(Phase.WAITING, "Approved");
     var mail = mails.on(system(), receiver).start("hello");
     await(mail, Phase.WAITING, "Note");
@@ -336,11 +325,10 @@ class KeptCallsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-50")
   void castAtANewPlaceMakesTheWorkflowStuck() {
-    startWith(
-        flow -> {
-          GenServer.cast(wallet(flow), new Debit(30));
-          return "cast";
-        });
+    startWith(flow -> {
+      GenServer.cast(wallet(flow), new Debit(30));
+      return "cast";
+    });
     await(Phase.STUCK, "sends a " + Debit.class.getName() + " outside of a step");
     assertEquals(0, system().actor(wallets, receiver).ask(new Debit(0)));
   }
@@ -351,13 +339,11 @@ class KeptCallsTest extends WorkflowTestBase {
     startWith(_ -> "nothing");
     await(Phase.WAITING, "Approved");
     assertEquals(5, system().actor(wallets, receiver).ask(new Debit(5)));
-    use(
-        flow -> {
-          wallet(flow).send(new Debit(30));
-          GenServer.cast(wallet(flow), new Debit(30));
-          return List.of(
-              wallet(flow).trySend(new Debit(30)), flow.system().erase(wallets, receiver));
-        });
+    use(flow -> {
+      wallet(flow).send(new Debit(30));
+      GenServer.cast(wallet(flow), new Debit(30));
+      return List.of(wallet(flow).trySend(new Debit(30)), flow.system().erase(wallets, receiver));
+    });
     crashAndRestart();
     job().deliver("1", new Approved("ada"));
     assertEquals("[true, false]", job().result(PATIENCE));
@@ -372,14 +358,13 @@ class KeptCallsTest extends WorkflowTestBase {
     crashAndRestart();
     ActorRef<Object> other = system().spawn((mailbox, _) -> mailbox.forEach(_ -> {}));
     List<ActorRef<?>> own = new CopyOnWriteArrayList<>();
-    use(
-        flow -> {
-          own.add(flow.system().spawn((mailbox, _) -> mailbox.forEach(_ -> {})));
-          own.getLast().stop();
-          other.stop();
-          other.kill();
-          return "stopped";
-        });
+    use(flow -> {
+      own.add(flow.system().spawn((mailbox, _) -> mailbox.forEach(_ -> {})));
+      own.getLast().stop();
+      other.stop();
+      other.kill();
+      return "stopped";
+    });
     job().deliver("1", new Approved("ada"));
     assertEquals("stopped", job().result(PATIENCE));
     Await.until("its actors end", PATIENCE, () -> own.stream().noneMatch(ActorRef::isAlive));

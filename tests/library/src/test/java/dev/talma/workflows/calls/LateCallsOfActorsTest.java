@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import dev.talma.Request;
 import dev.talma.durable.ParkedWork;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.PaymentTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,12 +73,11 @@ class LateCallsOfActorsTest extends PaymentTestBase {
   @ValueSource(booleans = {false, true})
   @Tag("WF-40")
   void signalAfterTheInboxWasClosedIsParkedAtOnce(boolean hasEnded) {
-    start(
-        flow -> {
-          Note _ = flow.receive(Note.class);
-          assertTrue(flow.tryCloseInbox());
-          flow.sleep("invoice", Duration.ofMinutes(1));
-        });
+    start(flow -> {
+      Note _ = flow.receive(Note.class);
+      assertTrue(flow.tryCloseInbox());
+      flow.sleep("invoice", Duration.ofMinutes(1));
+    });
     signal("first");
     if (hasEnded) {
       passMinutes(2);

@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,6 +10,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.PaymentTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -60,13 +60,12 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     flow.run(
         "charge",
         _ -> {},
-        StepOptions.undo(
-            (_, _) -> {
-              if (isBankDown) {
-                throw new IOException("down");
-              }
-              effects.add("refund");
-            }));
+        StepOptions.undo((_, _) -> {
+          if (isBankDown) {
+            throw new IOException("down");
+          }
+          effects.add("refund");
+        }));
   }
 
   private void debit(Workflow flow, Way way) {
@@ -86,14 +85,13 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   @ParameterizedTest
   @EnumSource
   void nothingIsSentUntilADeployUsesAStep(Way way) {
-    start(
-        flow -> {
-          try {
-            debit(flow, way);
-          } catch (RuntimeException _) {
-            effects.add("fallback");
-          }
-        });
+    start(flow -> {
+      try {
+        debit(flow, way);
+      } catch (RuntimeException _) {
+        effects.add("fallback");
+      }
+    });
     passMinutes(3);
     assertContains("outside of a step", detailIn(Phase.STUCK));
     assertEquals(List.of(), effects);
@@ -114,14 +112,13 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   @Tag("WF-50")
   @Test
   void finallyBlockSendsNothingWhenAWaitFreesTheThread() {
-    start(
-        flow -> {
-          try {
-            flow.sleep("stay", MINUTE);
-          } finally {
-            debit(flow, Way.SEND);
-          }
-        });
+    start(flow -> {
+      try {
+        flow.sleep("stay", MINUTE);
+      } finally {
+        debit(flow, Way.SEND);
+      }
+    });
     String _ = detailIn(Phase.WAITING);
     passMinutes(2);
     assertContains("outside of a step", detailIn(Phase.STUCK));
@@ -132,11 +129,10 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   @Test
   void replayOfARollbackSendsNothingWhereTheWorkflowWasStuck() {
     isBankDown = true;
-    start(
-        flow -> {
-          charge(flow);
-          debit(flow, Way.ASK);
-        });
+    start(flow -> {
+      charge(flow);
+      debit(flow, Way.ASK);
+    });
     order().cancel();
     passMinutes(3);
     isBankDown = false;
@@ -148,15 +144,14 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   @Tag("WF-50")
   @Test
   void messageInTheCatchOfACancellationIsNotDroppedInSilence() {
-    start(
-        flow -> {
-          charge(flow);
-          try {
-            flow.sleep("stay", MINUTE);
-          } catch (WorkflowCancelledException _) {
-            debit(flow, Way.SEND);
-          }
-        });
+    start(flow -> {
+      charge(flow);
+      try {
+        flow.sleep("stay", MINUTE);
+      } catch (WorkflowCancelledException _) {
+        debit(flow, Way.SEND);
+      }
+    });
     order().cancel();
     assertContains("outside of a step", detailIn(Phase.STUCK));
     order().cancel();
@@ -257,15 +252,13 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   @Tag("WF-50")
   @Test
   void stepsUndosHandlesAndAskOnceMaySend() {
-    start(
-        flow -> {
-          flow.run(
-              "step", _ -> debit(flow, Way.ASK), StepOptions.undo((_, _) -> debit(flow, Way.ASK)));
-          flow.async("parallel", Integer.class, _ -> wallet(flow).ask(new Debit())).get();
-          wallet(flow).askOnce(flow.id(), new Debit());
-          type.on(flow.system(), flow.name()).status();
-          flow.sleep("stay", MINUTE);
-        });
+    start(flow -> {
+      flow.run("step", _ -> debit(flow, Way.ASK), StepOptions.undo((_, _) -> debit(flow, Way.ASK)));
+      flow.async("parallel", Integer.class, _ -> wallet(flow).ask(new Debit())).get();
+      wallet(flow).askOnce(flow.id(), new Debit());
+      type.on(flow.system(), flow.name()).status();
+      flow.sleep("stay", MINUTE);
+    });
     order().cancel();
     String _ = detailIn(Phase.CANCELLED);
     assertEquals(List.of("debit", "debit", "debit", "debit"), effects);

@@ -1,6 +1,5 @@
 package dev.talma.workflows.calls;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -19,6 +18,7 @@ import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -107,16 +107,15 @@ class WithActorsTest extends WorkflowTestBase {
   @Tag("WF-4")
   void askTakesEffectOnceThroughCrashes() {
     type = TestWorkflows.crashing(type);
-    start(
-        (_, flow) -> {
-          flow.ask("pay", orders, "7", new Order.Withdraw(5));
-          List<String> lines = flow.ask("pay", orders, "7", new Order.Withdraw(5));
-          try {
-            return flow.ask("pay", orders, "7", new Order.Withdraw(-1)).toString();
-          } catch (StepFailedException refused) {
-            return lines + " " + refused.reason();
-          }
-        });
+    start((_, flow) -> {
+      flow.ask("pay", orders, "7", new Order.Withdraw(5));
+      List<String> lines = flow.ask("pay", orders, "7", new Order.Withdraw(5));
+      try {
+        return flow.ask("pay", orders, "7", new Order.Withdraw(-1)).toString();
+      } catch (StepFailedException refused) {
+        return lines + " " + refused.reason();
+      }
+    });
     String result = job().result(LONG);
     assertContains("[paid 5, paid 5] ", result);
     assertContains("a negative amount", result);

@@ -46,9 +46,8 @@ record Deployer(HistoryProgram shop, Database database) {
     Optional<RehearsalReport> report =
         database
             .rehearsals()
-            .map(
-                it ->
-                    it.apply(next.types().toArray(ActorType<?>[]::new)).withIgnored("bank").run());
+            .map(it ->
+                it.apply(next.types().toArray(ActorType<?>[]::new)).withIgnored("bank").run());
     shop.isGreen = report.filter(it -> it.exitCode() == 0).isPresent();
     shop.renamesField = next.renamesField && shop.isGreen;
     shop.isDeployed = true;

@@ -26,10 +26,9 @@ class FoundHistoriesTest {
   private static void holds(History history) {
     new Laws(Database::memory)
         .breach(history)
-        .ifPresent(
-            breach -> {
-              throw new AssertionError(history.toString(), breach);
-            });
+        .ifPresent(breach -> {
+          throw new AssertionError(history.toString(), breach);
+        });
   }
 
   @Test

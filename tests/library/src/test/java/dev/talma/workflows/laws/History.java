@@ -80,9 +80,8 @@ record History(List<Op> body, Set<Option> options, List<Action> actions, long se
   /// {@return the code of a child; for the empty text, of the order}
   List<Op> bodyOf(String child) {
     return Op.all(body)
-        .flatMap(
-            op ->
-                op instanceof Op.Child it && it.name().equals(child) ? Stream.of(it) : Stream.of())
+        .flatMap(op ->
+            op instanceof Op.Child it && it.name().equals(child) ? Stream.of(it) : Stream.of())
         .findFirst()
         .map(Op.Child::body)
         .orElse(body);

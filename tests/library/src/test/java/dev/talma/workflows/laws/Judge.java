@@ -207,14 +207,13 @@ final class Judge {
       own.last
           .orElseThrow()
           .used()
-          .forEach(
-              (step, effect) ->
-                  require(
-                      ledger.stands(effect),
-                      1,
-                      "%s is DONE, but the effect of %s does not stand",
-                      workflow,
-                      step));
+          .forEach((step, effect) ->
+              require(
+                  ledger.stands(effect),
+                  1,
+                  "%s is DONE, but the effect of %s does not stand",
+                  workflow,
+                  step));
     } else if (phase == Phase.FAILED || phase == Phase.CANCELLED) {
       for (String step : own.owed) {
         require(

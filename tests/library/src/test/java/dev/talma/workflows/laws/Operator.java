@@ -174,14 +174,13 @@ final class Operator {
         discardUnreadMessages(phases.keySet());
         return phases;
       }
-      phases.forEach(
-          (name, phase) -> {
-            if (phase == Phase.STUCK) {
-              help(name);
-            } else if (phase == Phase.WAITING && shop.listeners.contains(name)) {
-              deliver(name);
-            }
-          });
+      phases.forEach((name, phase) -> {
+        if (phase == Phase.STUCK) {
+          help(name);
+        } else if (phase == Phase.WAITING && shop.listeners.contains(name)) {
+          deliver(name);
+        }
+      });
       if (trial.clock().instant().isAfter(end)) {
         phases.values().removeIf(Phase::isEnded);
         List<String> open = phases.keySet().stream().map(it -> it + ": " + detailOf(it)).toList();

@@ -140,11 +140,10 @@ final class Service {
     if (step.is(ASK)) {
       visit.flow.ask("give back", shop.desks, visit.desk(), new Desk.GiveBack());
     } else {
-      network.send(
-          () -> {
-            shop.ledger.undo(key, visit.place());
-            return 0;
-          });
+      network.send(() -> {
+        shop.ledger.undo(key, visit.place());
+        return 0;
+      });
     }
   }
 

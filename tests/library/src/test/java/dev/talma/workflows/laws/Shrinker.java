@@ -77,14 +77,12 @@ final class Shrinker {
       List<T> list, Function<T, Stream<List<T>>> replacements) {
     return IntStream.range(0, list.size())
         .boxed()
-        .flatMap(
-            i ->
-                replacements
-                    .apply(list.get(i))
-                    .map(
-                        middle ->
-                            Stream.of(list.subList(0, i), middle, list.subList(i + 1, list.size()))
-                                .flatMap(List::stream)
-                                .toList()));
+        .flatMap(i ->
+            replacements
+                .apply(list.get(i))
+                .map(middle ->
+                    Stream.of(list.subList(0, i), middle, list.subList(i + 1, list.size()))
+                        .flatMap(List::stream)
+                        .toList()));
   }
 }

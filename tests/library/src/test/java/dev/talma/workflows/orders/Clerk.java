@@ -196,18 +196,17 @@ final class Clerk {
   /// {@return why the workflow has rejected the request}
   private Optional<String> send(
       String workflow, Consumer<WorkflowHandle<Integer, String>> request) {
-    return market.trial.request(
-        system -> {
-          try {
-            request.accept(handle(system, workflow));
-            return Optional.empty();
-          } catch (IllegalStateException rejected) {
-            String why = String.valueOf(rejected.getMessage());
-            if (why.startsWith("The workflow ")) {
-              return Optional.of(why);
-            }
-            throw rejected;
-          }
-        });
+    return market.trial.request(system -> {
+      try {
+        request.accept(handle(system, workflow));
+        return Optional.empty();
+      } catch (IllegalStateException rejected) {
+        String why = String.valueOf(rejected.getMessage());
+        if (why.startsWith("The workflow ")) {
+          return Optional.of(why);
+        }
+        throw rejected;
+      }
+    });
   }
 }

@@ -75,14 +75,12 @@ class GeneratedOrdersTest {
   void orderIsPaidRightWithoutNeedlessHelp(AfterRetries afterRetries, long seed) {
     simulation(seed)
         .withFaults(8, 3 * AT_ONCE)
-        .check(
-            trial -> {
-              var market =
-                  new Market(
-                      trial, orders(seed, AT_ONCE), afterRetries == AfterRetries.KEEPS_TRYING);
-              trial.start(new MemoryStore(), market.types());
-              market.run();
-            });
+        .check(trial -> {
+          var market =
+              new Market(trial, orders(seed, AT_ONCE), afterRetries == AfterRetries.KEEPS_TRYING);
+          trial.start(new MemoryStore(), market.types());
+          market.run();
+        });
   }
 
   @ParameterizedTest
@@ -92,15 +90,14 @@ class GeneratedOrdersTest {
     var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
     simulation(seed)
         .withFaults(4, 150)
-        .check(
-            trial -> {
-              DataSource source = TestPostgres.newSchema();
-              var market =
-                  new Market(
-                      trial, orders(seed + 500_000, 30), afterRetries == AfterRetries.KEEPS_TRYING);
-              startNodes(trial, source, market.types());
-              market.run();
-            });
+        .check(trial -> {
+          DataSource source = TestPostgres.newSchema();
+          var market =
+              new Market(
+                  trial, orders(seed + 500_000, 30), afterRetries == AfterRetries.KEEPS_TRYING);
+          startNodes(trial, source, market.types());
+          market.run();
+        });
   }
 
   private static void startNodes(Trial trial, DataSource source, ActorType<?>[] types) {

@@ -191,12 +191,11 @@ record Program(Market market, Order order, Books books, Workflow flow) {
         payment.child().isPresent()
             ? child(
                 item,
-                StepOptions.<String>undo(
-                    (key, id) -> {
-                      if (id.isPresent()) {
-                        refund(key, id.get());
-                      }
-                    }))
+                StepOptions.<String>undo((key, id) -> {
+                  if (id.isPresent()) {
+                    refund(key, id.get());
+                  }
+                }))
             : flow.async(step, String.class, charge(item, step, payment.card()), options);
     return switch (payment.use()) {
       case AT_ONCE, PARALLEL, LATE -> orElse(card::get, wallet);
@@ -244,13 +243,12 @@ record Program(Market market, Order order, Books books, Workflow flow) {
   }
 
   private StepOptions<String> undo(String step, StepOptions<String> options) {
-    return options.withUndo(
-        (key, _) ->
-            refund(
-                key,
-                order.refundsByKey()
-                    ? books.refundedBy(flow.attempt().stepKey())
-                    : flow.name() + " " + step));
+    return options.withUndo((key, _) ->
+        refund(
+            key,
+            order.refundsByKey()
+                ? books.refundedBy(flow.attempt().stepKey())
+                : flow.name() + " " + step));
   }
 
   private void refund(String key, String id) throws IOException {

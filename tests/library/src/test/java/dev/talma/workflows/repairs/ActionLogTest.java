@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +19,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.WorkflowFilter;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,16 +51,15 @@ class ActionLogTest extends WorkflowTestBase {
   }
 
   private void cancelStuckJob() {
-    start(
-        (input, flow) -> {
-          flow.run(
-              "invoice",
-              _ -> {
-                throw new IOException("unknown tax number \0");
-              },
-              Retry.upTo(1).thenWaitForHelp());
-          return input;
-        });
+    start((input, flow) -> {
+      flow.run(
+          "invoice",
+          _ -> {
+            throw new IOException("unknown tax number \0");
+          },
+          Retry.upTo(1).thenWaitForHelp());
+      return input;
+    });
     await(Phase.STUCK, "tax");
     assertTrue(CANCEL.withReason("ticket 815").carryOut(system()));
     await(Phase.CANCELLED, "");
@@ -105,17 +104,16 @@ class ActionLogTest extends WorkflowTestBase {
 
   @Test
   void cancellationKeepsEachErrorOfEachChild() {
-    start(
-        (input, flow) -> {
-          if (flow.name().equals("1")) {
-            return child(flow, type, "child", input).get();
-          }
-          StepOptions<String> once = Retry.upTo(1).thenWaitForHelp();
-          flow.all(
-              flow.async("a", String.class, _ -> refuse("no road"), once),
-              flow.async("b", String.class, _ -> refuse("no rail"), once));
-          return input;
-        });
+    start((input, flow) -> {
+      if (flow.name().equals("1")) {
+        return child(flow, type, "child", input).get();
+      }
+      StepOptions<String> once = Retry.upTo(1).thenWaitForHelp();
+      flow.all(
+          flow.async("a", String.class, _ -> refuse("no road"), once),
+          flow.async("b", String.class, _ -> refuse("no rail"), once));
+      return input;
+    });
     for (String cause : List.of("no road", "NO RAIL", "a strike")) {
       var filter =
           new WorkflowFilter(

@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.ForkTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.testkit.Await;
@@ -8,6 +7,7 @@ import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.ForkTestBase;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,9 +60,8 @@ class ForkBarriersTest extends ForkTestBase {
   @Test
   void failedStepWhoseRefundWaitsIsABarrier() {
     down.add("card");
-    startAndWait(
-        (_, flow) ->
-            withFallback(flow, "card", ONCE.thenFail().withUndo((_, _) -> effect("refund"))));
+    startAndWait((_, flow) ->
+        withFallback(flow, "card", ONCE.thenFail().withUndo((_, _) -> effect("refund"))));
     assertNoFork("1", "card", "the step \"card\"");
     fork("1", "2", "invoice").deliver("1", new Note("d"));
     assertEquals("invoiced", job("2").result(LONG));
@@ -86,12 +85,11 @@ class ForkBarriersTest extends ForkTestBase {
 
   @Test
   void registeredUndoIsABarrier() {
-    startAndWait(
-        (_, flow) -> {
-          use(flow, "reserve");
-          flow.undo("release", _ -> effect("release"));
-          return "";
-        });
+    startAndWait((_, flow) -> {
+      use(flow, "reserve");
+      flow.undo("release", _ -> effect("release"));
+      return "";
+    });
     assertNoFork("1", "reserve", "the registration of the undo \"release\"");
   }
 
@@ -118,32 +116,28 @@ class ForkBarriersTest extends ForkTestBase {
   void openUndoOfAFailedStepIsABarrier() {
     down.add("charge");
     rejecting.add("refund");
-    start(
-        (_, flow) ->
-            withFallback(
-                flow, "charge", ONCE.thenFail().withUndo((key, _) -> call("refund", key))));
+    start((_, flow) ->
+        withFallback(flow, "charge", ONCE.thenFail().withUndo((key, _) -> call("refund", key))));
     await(Phase.STUCK, "refund says no");
     assertNoFork("1", "invoice", "the undo \"charge\"");
   }
 
   @Test
   void pivotIsABarrier() {
-    startAndWait(
-        (_, flow) -> {
-          use(flow, "address");
-          flow.pivot("paid");
-          return use(flow, "ship");
-        });
+    startAndWait((_, flow) -> {
+      use(flow, "address");
+      flow.pivot("paid");
+      return use(flow, "ship");
+    });
     assertNoFork("1", "address", "its point of no return");
   }
 
   @Test
   void childIsABarrierAndCannotBeForkedAfterItsEnd() {
-    startAndWait(
-        (input, flow) ->
-            input.equals("in")
-                ? use(flow, "quote") + child(flow, type, "child", "part")
-                : use(flow, "mail"));
+    startAndWait((input, flow) ->
+        input.equals("in")
+            ? use(flow, "quote") + child(flow, type, "child", "part")
+            : use(flow, "mail"));
     await(job("child"), Phase.WAITING, "Note");
     job("child").deliver("1", new Note("ed"));
     await(job("child"), Phase.DONE, "");
@@ -156,12 +150,11 @@ class ForkBarriersTest extends ForkTestBase {
   @Test
   void parallelStepIsABarrierAndHasToEndFirst() {
     down.add("mail");
-    start(
-        (_, flow) -> {
-          var mail =
-              flow.async("mail", String.class, key -> call("mail", key), StepOptions.retry(ONCE));
-          return use(flow, "address") + mail.get() + flow.receive(Note.class);
-        });
+    start((_, flow) -> {
+      var mail =
+          flow.async("mail", String.class, key -> call("mail", key), StepOptions.retry(ONCE));
+      return use(flow, "address") + mail.get() + flow.receive(Note.class);
+    });
     await(Phase.STUCK, "mail is down");
     Await.untilPasses(PATIENCE, () -> assertNoFork("1", "address", "which has not ended"));
     down.clear();

@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.ForkTestBase;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.ForkTestBase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -102,12 +102,11 @@ class ForkTest extends ForkTestBase {
   @Tag("WF-27")
   void stepThatWasRejectedAfterThePivotGetsANewKeyInEachFork() {
     rejecting.add("ship");
-    start(
-        (_, flow) -> {
-          charge(flow);
-          flow.pivot("paid");
-          return use(flow, "ship");
-        });
+    start((_, flow) -> {
+      charge(flow);
+      flow.pivot("paid");
+      return use(flow, "ship");
+    });
     await(Phase.STUCK, "ship says no");
     await(fork("1", "2", "ship"), Phase.STUCK, "ship says no");
     crashAndRestart();
@@ -167,10 +166,9 @@ class ForkTest extends ForkTestBase {
 
   @Test
   void stepWhoseKeyIsTooOldGetsItsEarlierResultWithoutAnAttempt() {
-    start(
-        (_, flow) ->
-            use(flow, "register", StepOptions.retry(ONCE).withKeyLife(Duration.ofDays(1)))
-                + flow.receive(Note.class).text());
+    start((_, flow) ->
+        use(flow, "register", StepOptions.retry(ONCE).withKeyLife(Duration.ofDays(1)))
+            + flow.receive(Note.class).text());
     await(Phase.WAITING, "Note");
     time.advance(Duration.ofDays(2));
     fork("1", "2", "register").deliver("1", new Note("ed"));
@@ -209,9 +207,8 @@ class ForkTest extends ForkTestBase {
   @Test
   void parentGetsTheResultOfTheForkOfItsOpenChild() {
     down.add("ship");
-    start(
-        (input, flow) ->
-            input.equals("in") ? child(flow, type, "child", "part").get() : order(input, flow));
+    start((input, flow) ->
+        input.equals("in") ? child(flow, type, "child", "part").get() : order(input, flow));
     await(job("child"), Phase.STUCK, "ship is down");
     await(Phase.WAITING, "child");
     down.clear();
@@ -224,14 +221,13 @@ class ForkTest extends ForkTestBase {
 
   @Test
   void forkWaitsForTheOpenChildOfItsOrigin() {
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return charge(flow) + flow.receive(Note.class).text();
-          }
-          var child = child(flow, type, "child", "part");
-          return use(flow, "address") + child.get();
-        });
+    start((input, flow) -> {
+      if (!input.equals("in")) {
+        return charge(flow) + flow.receive(Note.class).text();
+      }
+      var child = child(flow, type, "child", "part");
+      return use(flow, "address") + child.get();
+    });
     await(job("child"), Phase.WAITING, "Note");
     await(Phase.WAITING, "child");
     await(fork("1", "2", "address"), Phase.WAITING, "child");
@@ -241,12 +237,11 @@ class ForkTest extends ForkTestBase {
 
   @Test
   void forkKeepsTheEndsOfParallelSteps() {
-    start(
-        (_, flow) -> {
-          var quote = flow.async("quote", String.class, key -> call("quote", key));
-          use(flow, "address");
-          return quote.get() + flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      var quote = flow.async("quote", String.class, key -> call("quote", key));
+      use(flow, "address");
+      return quote.get() + flow.receive(Note.class).text();
+    });
     await(Phase.WAITING, "Note");
     effects.clear();
     fork("1", "2", "address").deliver("1", new Note("d"));
@@ -270,11 +265,10 @@ class ForkTest extends ForkTestBase {
 
   @Test
   void messagesAndCancellationFollowTheFork() {
-    start(
-        (input, flow) ->
-            input.equals("in")
-                ? child(flow, type, "child", "part").get()
-                : flow.receive(Note.class).text() + flow.receive(Approved.class));
+    start((input, flow) ->
+        input.equals("in")
+            ? child(flow, type, "child", "part").get()
+            : flow.receive(Note.class).text() + flow.receive(Approved.class));
     await(job("child"), Phase.WAITING, "Note");
     var fork = fork("child", "again", "Note");
     job("child").deliver("1", new Note("for the fork"));

@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +13,7 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.LiveStep;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,20 +45,18 @@ class InspectionTest extends WorkflowTestBase {
 
   @Test
   void offersFollowTheRulesOfTheRequests() {
-    start(
-        (input, flow) -> {
-          flow.run(
-              "charge",
-              _ -> {},
-              StepOptions.undo(
-                  (_, _) -> {
-                    throw new WorkflowFailedException("no refund");
-                  }));
-          flow.sleep("rest", Duration.ofDays(1));
-          flow.pivot("packed");
-          flow.sleep("transport", Duration.ofDays(1));
-          return input;
-        });
+    start((input, flow) -> {
+      flow.run(
+          "charge",
+          _ -> {},
+          StepOptions.undo((_, _) -> {
+            throw new WorkflowFailedException("no refund");
+          }));
+      flow.sleep("rest", Duration.ofDays(1));
+      flow.pivot("packed");
+      flow.sleep("transport", Duration.ofDays(1));
+      return input;
+    });
     await(Phase.WAITING, "rest");
     assertEquals(List.of("fork #4", "cancel", "abandon"), offers());
     job().cancel();
@@ -80,20 +78,19 @@ class InspectionTest extends WorkflowTestBase {
 
   @Test
   void nodeAndStoreNameTheRunningAttempt() {
-    start(
-        (input, flow) -> {
-          flow.run(
-              "ship",
-              Retry.forever(),
-              key -> {
-                effect("attempt");
-                if (effects.size() <= 3) {
-                  fail(key);
-                }
-                new CountDownLatch(1).await();
-              });
-          return input;
-        });
+    start((input, flow) -> {
+      flow.run(
+          "ship",
+          Retry.forever(),
+          key -> {
+            effect("attempt");
+            if (effects.size() <= 3) {
+              fail(key);
+            }
+            new CountDownLatch(1).await();
+          });
+      return input;
+    });
     for (int failed = 1; failed <= 3; failed++) {
       WorkflowStatus pause = await(Phase.WAITING, "down");
       assertEquals(failed / 3, LiveStep.failing(system()).size());

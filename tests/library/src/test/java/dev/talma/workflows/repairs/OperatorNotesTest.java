@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +15,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflows.PaymentTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,18 +45,15 @@ class OperatorNotesTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void noteAboutUndoneByLeavesTheFailureOfTheProgramAlone(boolean cancels) {
-    start(
-        flow -> {
-          try {
-            flow.run(
-                "charge",
-                _ -> loseAnswer("charge"),
-                Retry.upTo(1).thenFail().withUndoneBy("refund"));
-          } catch (StepFailedException _) {
-            flow.sleep("second thoughts", Duration.ofSeconds(10));
-            throw new WorkflowFailedException("CARD_DECLINED");
-          }
-        });
+    start(flow -> {
+      try {
+        flow.run(
+            "charge", _ -> loseAnswer("charge"), Retry.upTo(1).thenFail().withUndoneBy("refund"));
+      } catch (StepFailedException _) {
+        flow.sleep("second thoughts", Duration.ofSeconds(10));
+        throw new WorkflowFailedException("CARD_DECLINED");
+      }
+    });
     if (cancels) {
       order().cancel();
       assertFalse(detailIn(Phase.CANCELLED).contains("charge"));
@@ -80,22 +77,21 @@ class OperatorNotesTest extends PaymentTestBase {
               default -> "paid";
             };
     StepOptions<Object> once = Retry.upTo(1).thenFail();
-    start(
-        flow -> {
-          try {
-            call(flow, false, charge, kind.equals("no undo") ? once : once.withUndo((_, _) -> {}));
-          } catch (StepFailedException _) {
-            // the customer gets an invoice
-          }
-          if (!kind.equals("no pivot")) {
-            flow.pivot("paid");
-          }
-          try {
-            flow.run("ship", _ -> reject());
-          } catch (StepFailedException e) {
-            throw kind.equals("caught") ? new WorkflowFailedException(e.reason()) : e;
-          }
-        });
+    start(flow -> {
+      try {
+        call(flow, false, charge, kind.equals("no undo") ? once : once.withUndo((_, _) -> {}));
+      } catch (StepFailedException _) {
+        // the customer gets an invoice
+      }
+      if (!kind.equals("no pivot")) {
+        flow.pivot("paid");
+      }
+      try {
+        flow.run("ship", _ -> reject());
+      } catch (StepFailedException e) {
+        throw kind.equals("caught") ? new WorkflowFailedException(e.reason()) : e;
+      }
+    });
     assertContains("no such address", detailIn(Phase.FAILED));
     assertEquals(Optional.empty(), note());
   }
@@ -103,16 +99,15 @@ class OperatorNotesTest extends PaymentTestBase {
   @Test
   void outageLogsOneTraceAMinuteForEachClassOfException() {
     try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          flow ->
-              flow.run(
-                  "charge",
-                  _ -> {
-                    throw flow.name().equals("3")
-                        ? new IllegalStateException("busy")
-                        : new IOException("down");
-                  },
-                  Retry.upTo(1).thenWaitForHelp()));
+      start(flow ->
+          flow.run(
+              "charge",
+              _ -> {
+                throw flow.name().equals("3")
+                    ? new IllegalStateException("busy")
+                    : new IOException("down");
+              },
+              Retry.upTo(1).thenWaitForHelp()));
       system().advanceThrough(Duration.ofSeconds(59));
       startAnother("2");
       startAnother("3");

@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -89,11 +89,10 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Tag("WF-27")
   void retryThatMeetsReplayMakesItsAttempt() {
     var mayReplay = new AtomicReference<>(CompletableFuture.completedFuture(true));
-    start(
-        (_, flow) -> {
-          assertTrue(mayReplay.get().join());
-          return flow.step("ship", String.class, ONCE, this::ship);
-        });
+    start((_, flow) -> {
+      assertTrue(mayReplay.get().join());
+      return flow.step("ship", String.class, ONCE, this::ship);
+    });
     await(Phase.STUCK, "waits for help");
     mayReplay.set(new CompletableFuture<>());
     crashAndRestart();
@@ -109,14 +108,13 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-27")
   void stepChoosesItsOwnEndingAndCanBeCancelled() {
-    start(
-        (input, flow) -> {
-          try {
-            return flow.step("optional", String.class, this::ship, ONCE.thenFail());
-          } catch (StepFailedException _) {
-            return order(input, flow);
-          }
-        });
+    start((input, flow) -> {
+      try {
+        return flow.step("optional", String.class, this::ship, ONCE.thenFail());
+      } catch (StepFailedException _) {
+        return order(input, flow);
+      }
+    });
     await(Phase.STUCK, "\"ship\" waits for help");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("ship", "quote", "charge", "ship", "refund"), effects);
@@ -125,12 +123,11 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-27")
   void retryEndsThePauseBetweenAttemptsButNoSleep() {
-    start(
-        (_, flow) -> {
-          flow.step("ship", String.class, this::ship);
-          flow.sleep("rest", Duration.ofHours(1));
-          return "done";
-        });
+    start((_, flow) -> {
+      flow.step("ship", String.class, this::ship);
+      flow.sleep("rest", Duration.ofHours(1));
+      return "done";
+    });
     await(Phase.WAITING, "the next attempt");
     isDown = false;
     job().retry();
@@ -142,12 +139,11 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-27")
   void abandonNamesWhatItLeavesStanding() {
-    start(
-        (_, flow) -> {
-          flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> soldOut()));
-          flow.run("reserve", _ -> {}, StepOptions.undo((_, _) -> {}));
-          return soldOut();
-        });
+    start((_, flow) -> {
+      flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> soldOut()));
+      flow.run("reserve", _ -> {}, StepOptions.undo((_, _) -> {}));
+      return soldOut();
+    });
     await(Phase.STUCK, "the undo \"charge\"");
     job().abandon();
     assertTrue(

@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,6 +15,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -57,11 +57,10 @@ class StartOverTest extends WorkflowTestBase {
   @Test
   @Tag("WF-34")
   void cleanOrderStartsOverOnceWithNewKeys() {
-    start(
-        (input, flow) -> {
-          charge(flow);
-          return soldOutAtFirst(input, flow);
-        });
+    start((input, flow) -> {
+      charge(flow);
+      return soldOutAtFirst(input, flow);
+    });
     await(Phase.FAILED, "sold out");
     job("taken").start("other").result(LONG);
     keys.clear();
@@ -82,15 +81,14 @@ class StartOverTest extends WorkflowTestBase {
   @Test
   @Tag("WF-34")
   void stepsThatMayStandNeedAConfirmation() {
-    start(
-        (input, flow) -> {
-          charge(flow);
-          flow.pivot("paid");
-          step(flow, "mail");
-          flow.run("hold", _ -> {}, StepOptions.undo((_, _) -> {}));
-          charge(flow);
-          return soldOutAtFirst(input, flow);
-        });
+    start((input, flow) -> {
+      charge(flow);
+      flow.pivot("paid");
+      step(flow, "mail");
+      flow.run("hold", _ -> {}, StepOptions.undo((_, _) -> {}));
+      charge(flow);
+      return soldOutAtFirst(input, flow);
+    });
     await(Phase.FAILED, "sold out");
     assertContains(
         "run again: the step \"charge\", the step \"mail\". Check", rejection("2", false));
@@ -160,10 +158,8 @@ class StartOverTest extends WorkflowTestBase {
 
   /// Starts an order that awaits one child, and then fails.
   private void failAfter(WorkflowType<String, String> parts, StepOptions<String> declaration) {
-    start(
-        (input, flow) ->
-            soldOutAtFirst(
-                flow.child(parts, flow.name() + "-part", input, declaration).get(), flow));
+    start((input, flow) ->
+        soldOutAtFirst(flow.child(parts, flow.name() + "-part", input, declaration).get(), flow));
     await(Phase.FAILED, "");
   }
 
@@ -198,10 +194,9 @@ class StartOverTest extends WorkflowTestBase {
     otherTypes.add(payouts.actors());
     StepOptions<String> keep = StepOptions.undo((_, _) -> {});
     failAfter(
-        parts(
-            (input, flow) -> {
-              throw new WorkflowFailedException(flow.child(payouts, "first", input, keep).get());
-            }),
+        parts((input, flow) -> {
+          throw new WorkflowFailedException(flow.child(payouts, "first", input, keep).get());
+        }),
         keep);
     assertContains("payout:first", rejection("2", false));
   }
@@ -227,17 +222,16 @@ class StartOverTest extends WorkflowTestBase {
   void childThatWasForkedNeedsAConfirmation() {
     var isFirst = new AtomicBoolean(true);
     var parts =
-        parts(
-            (input, flow) -> {
-              flow.run(
-                  "charge",
-                  _ -> {
-                    if (isFirst.getAndSet(false)) {
-                      throw new StepRejectedException("declined");
-                    }
-                  });
-              return input;
-            });
+        parts((input, flow) -> {
+          flow.run(
+              "charge",
+              _ -> {
+                if (isFirst.getAndSet(false)) {
+                  throw new StepRejectedException("declined");
+                }
+              });
+          return input;
+        });
     failAfter(parts, StepOptions.independent());
     assertEquals(
         "in", parts.on(system(), "1-part").withOverride().fork("again", "charge").result(LONG));

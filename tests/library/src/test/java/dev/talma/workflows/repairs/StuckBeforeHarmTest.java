@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,6 +11,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.PaymentTestBase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -59,12 +59,11 @@ class StuckBeforeHarmTest extends PaymentTestBase {
   @Tag("WF-43")
   @Test
   void rejectedParcelLeavesThePaidOrderOpenUntilADeployCatchesIt() {
-    start(
-        flow -> {
-          charge(flow);
-          flow.pivot("paid");
-          reject(flow);
-        });
+    start(flow -> {
+      charge(flow);
+      flow.pivot("paid");
+      reject(flow);
+    });
     crash();
     assertContains("protects the step \"charge\"", detailIn(Phase.STUCK));
     code =
@@ -86,11 +85,10 @@ class StuckBeforeHarmTest extends PaymentTestBase {
   @Tag("WF-43")
   @Test
   void childThatIsThePointOfNoReturnFailsAndLeavesItsParentOpen() {
-    start(
-        flow -> {
-          charge(flow);
-          flow.child(parcels, flow.id(), "", StepOptions.pointOfNoReturn()).get();
-        });
+    start(flow -> {
+      charge(flow);
+      flow.child(parcels, flow.id(), "", StepOptions.pointOfNoReturn()).get();
+    });
     assertContains("no such address", detailIn(Phase.STUCK));
     assertEquals(List.of("charge"), effects);
   }
@@ -98,13 +96,12 @@ class StuckBeforeHarmTest extends PaymentTestBase {
   @Tag("WF-43")
   @Test
   void failureAfterAPivotThatProtectsNoUndoEndsTheWorkflow() {
-    start(
-        flow -> {
-          flow.run("look up", _ -> {});
-          flow.pivot("accepted");
-          charge(flow);
-          reject(flow);
-        });
+    start(flow -> {
+      flow.run("look up", _ -> {});
+      flow.pivot("accepted");
+      charge(flow);
+      reject(flow);
+    });
     assertContains("no such address", detailIn(Phase.FAILED));
     assertEquals(List.of("charge", "refund"), effects);
   }
@@ -203,12 +200,11 @@ class StuckBeforeHarmTest extends PaymentTestBase {
   @Tag("WF-49")
   @Test
   void ordersShareAWorkflowThatTheyStartAndAwait() {
-    start(
-        flow -> {
-          flow.pivot("paid");
-          flow.start(parcels, "ada", "Main Street");
-          flow.await(parcels, "ada");
-        });
+    start(flow -> {
+      flow.pivot("paid");
+      flow.start(parcels, "ada", "Main Street");
+      flow.await(parcels, "ada");
+    });
     assertEquals("tea", type.on(system(), "2").start("tea").result(Duration.ofMinutes(1)));
     assertEquals(List.of("ship ada"), effects);
   }
@@ -216,15 +212,14 @@ class StuckBeforeHarmTest extends PaymentTestBase {
   @Tag("WF-49")
   @Test
   void orderThatStartsOverTwiceKeepsItsParcel() {
-    start(
-        flow -> {
-          if (!flow.name().equals("2")) {
-            shipTo(flow, "ada");
-          }
-          if (!flow.name().equals("3")) {
-            throw new WorkflowFailedException("the books are closed");
-          }
-        });
+    start(flow -> {
+      if (!flow.name().equals("2")) {
+        shipTo(flow, "ada");
+      }
+      if (!flow.name().equals("3")) {
+        throw new WorkflowFailedException("the books are closed");
+      }
+    });
     var second = order().startOver("2", true);
     system().settle();
     assertEquals("tea", second.startOver("3", true).result(Duration.ofMinutes(1)));

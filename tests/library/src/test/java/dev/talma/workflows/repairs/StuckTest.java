@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowStuckException;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -104,11 +104,10 @@ class StuckTest extends WorkflowTestBase {
   @Test
   @Tag("WF-11")
   void exceptionOutsideOfStepsUndoesNothingAndRepeatsNoStep() {
-    start(
-        (_, flow) -> {
-          flow.undo("a", _ -> effect("undo"));
-          return String.valueOf(Integer.parseInt(step(flow, "a")));
-        });
+    start((_, flow) -> {
+      flow.undo("a", _ -> effect("undo"));
+      return String.valueOf(Integer.parseInt(step(flow, "a")));
+    });
     WorkflowStatus stuck = await(Phase.STUCK, "java.lang.NumberFormatException");
     assertEquals(
         "a",
@@ -124,11 +123,10 @@ class StuckTest extends WorkflowTestBase {
   @Test
   @Tag("WF-11")
   void renamedFieldOfResultIsStuckAndNeverReadAsZero() {
-    start(
-        (_, flow) -> {
-          flow.step("price", Price.class, _ -> new Price(250));
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.step("price", Price.class, _ -> new Price(250));
+      return flow.receive(Note.class).text();
+    });
     await(Phase.WAITING, "Note");
     code = (_, flow) -> flow.step("price", Renamed.class, _ -> new Renamed(1)).toString();
     job().deliver("go", new Note(" cents"));
@@ -259,11 +257,10 @@ class StuckTest extends WorkflowTestBase {
   @Tag("WF-17")
   void longJournalWarnsAndIsReadInPages() {
     try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          (_, flow) -> {
-            IntStream.range(0, 10_000).forEach(i -> flow.changed("change " + i));
-            return flow.receive(Note.class).text();
-          });
+      start((_, flow) -> {
+        IntStream.range(0, 10_000).forEach(i -> flow.changed("change " + i));
+        return flow.receive(Note.class).text();
+      });
       await(Phase.WAITING, "Note");
       assertContains("job:1 has 10000 entries", log.messages());
     }

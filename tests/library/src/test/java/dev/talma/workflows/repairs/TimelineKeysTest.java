@@ -1,6 +1,5 @@
 package dev.talma.workflows.repairs;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.durable.ActorId;
@@ -10,6 +9,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflows.WorkflowTestBase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -49,21 +49,20 @@ class TimelineKeysTest extends WorkflowTestBase {
 
   @Test
   void forkShowsNoKeyThatTheCodeHasNotGot() {
-    start(
-        (_, flow) -> {
-          try {
-            flow.run(
-                "card",
-                key -> decline(key, "declined"),
-                StepOptions.undo((key, _) -> effects.add(key)));
-          } catch (WorkflowFailedException _) {
-            flow.compensate();
-          }
-          flow.run("wallet", effects::add);
-          flow.pivot("paid");
-          flow.run("ship", key -> decline(key, "sold out"));
-          return "shipped";
-        });
+    start((_, flow) -> {
+      try {
+        flow.run(
+            "card",
+            key -> decline(key, "declined"),
+            StepOptions.undo((key, _) -> effects.add(key)));
+      } catch (WorkflowFailedException _) {
+        flow.compensate();
+      }
+      flow.run("wallet", effects::add);
+      flow.pivot("paid");
+      flow.run("ship", key -> decline(key, "sold out"));
+      return "shipped";
+    });
     assertEquals(4, shownKeys("1").size());
     var _ = job().withOverride().fork("2", "ship");
     List<String> shown = shownKeys("2");

@@ -1,6 +1,5 @@
 package dev.talma.workflows.signals;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -71,13 +71,11 @@ class ActorSignalsTest extends WorkflowTestBase {
       cluster.add();
     }
     List<String> names = List.of("1", "2", "3", "4", "5", "6");
-    inActor(
-        ctx ->
-            names.forEach(
-                name -> {
-                  type.start(ctx, name, "in");
-                  Stream.of("a", "a", "b").forEach(id -> type.deliver(ctx, name, id, new Note(id)));
-                }));
+    inActor(ctx ->
+        names.forEach(name -> {
+          type.start(ctx, name, "in");
+          Stream.of("a", "a", "b").forEach(id -> type.deliver(ctx, name, id, new Note(id)));
+        }));
     for (String name : names) {
       advanceUntil(name + " has ended", () -> job(name).status().phase().isEnded());
       assertEquals("ab", job(name).result(LONG));
@@ -91,12 +89,11 @@ class ActorSignalsTest extends WorkflowTestBase {
     assertThrows(
         AskException.class,
         () ->
-            inActor(
-                ctx -> {
-                  type.deliver(ctx, "1", "id", new Note("dropped"));
-                  type.cancel(ctx, "1");
-                  throw new IllegalStateException("on purpose");
-                }));
+            inActor(ctx -> {
+              type.deliver(ctx, "1", "id", new Note("dropped"));
+              type.cancel(ctx, "1");
+              throw new IllegalStateException("on purpose");
+            }));
     inActor(ctx -> type.deliver(ctx, "1", "id", new Note("stored")));
     assertEquals("stored", job().result(LONG));
   }
@@ -104,17 +101,15 @@ class ActorSignalsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-40")
   void callsAfterTheEndAreNotRetriedAndOnlyTheSignalIsParked() {
-    inActor(
-        ctx -> {
-          type.start(ctx, "1", "in");
-          type.cancel(ctx, "1");
-        });
+    inActor(ctx -> {
+      type.start(ctx, "1", "in");
+      type.cancel(ctx, "1");
+    });
     await(Phase.CANCELLED, "");
-    inActor(
-        ctx -> {
-          type.cancel(ctx, "1");
-          type.deliver(ctx, "1", "id", new Note("late"));
-        });
+    inActor(ctx -> {
+      type.cancel(ctx, "1");
+      type.deliver(ctx, "1", "id", new Note("late"));
+    });
     awaitArrival();
     Await.untilPasses(() -> assertEquals(1, system().parkedWork().count()));
     assertContains("late", system().parkedWork().list(1).getFirst().message());
@@ -123,28 +118,25 @@ class ActorSignalsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-40")
   void cancellationAfterThePivotDoesNothing() {
-    start(
-        (_, flow) -> {
-          flow.pivot("shipped");
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.pivot("shipped");
+      return flow.receive(Note.class).text();
+    });
     await(Phase.WAITING, "Note");
-    inActor(
-        ctx -> {
-          type.cancel(ctx, "1");
-          type.deliver(ctx, "1", "id", new Note("delivered"));
-        });
+    inActor(ctx -> {
+      type.cancel(ctx, "1");
+      type.deliver(ctx, "1", "id", new Note("delivered"));
+    });
     assertEquals("delivered", job().result(LONG));
   }
 
   @Test
   @Tag("WF-40")
   void callsForUnknownWorkflowsSurviveACrashAndAreParked() {
-    inActor(
-        ctx -> {
-          type.deliver(ctx, "1", "id", new Note("early"));
-          type.cancel(ctx, "2");
-        });
+    inActor(ctx -> {
+      type.deliver(ctx, "1", "id", new Note("early"));
+      type.cancel(ctx, "2");
+    });
     crashAndRestart();
     clock()
         .advanceUntil(Duration.ofSeconds(2), () -> assertEquals(2, system().parkedWork().count()));
@@ -168,11 +160,8 @@ class ActorSignalsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-40")
   void callsFollowAFork() {
-    start(
-        (_, flow) ->
-            step(flow, "a")
-                + effect(flow.receive(Note.class).text())
-                + flow.receive(Approved.class));
+    start((_, flow) ->
+        step(flow, "a") + effect(flow.receive(Note.class).text()) + flow.receive(Approved.class));
     await(Phase.WAITING, "Note");
     var fork = job().withOverride().fork("2", "a");
     inActor(ctx -> type.deliver(ctx, "1", "id", new Note("b")));
@@ -187,11 +176,10 @@ class ActorSignalsTest extends WorkflowTestBase {
     inActor(
         ctx -> assertThrows(IllegalArgumentException.class, () -> type.deliver(ctx, "1", "id", 7)));
     system()
-        .spawn(
-            (_, ctx) ->
-                effect(
-                    assertThrows(IllegalStateException.class, () -> type.cancel(ctx, "1"))
-                        .getMessage()));
+        .spawn((_, ctx) ->
+            effect(
+                assertThrows(IllegalStateException.class, () -> type.cancel(ctx, "1"))
+                    .getMessage()));
     Await.untilPasses(() -> assertContains("only a durable actor", effects));
   }
 }

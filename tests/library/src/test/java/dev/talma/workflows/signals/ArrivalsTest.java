@@ -1,6 +1,5 @@
 package dev.talma.workflows.signals;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -9,6 +8,7 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,22 +32,21 @@ class ArrivalsTest extends WorkflowTestBase {
   @Tag("WF-24")
   void pastTimeIsNoWaitAndNowIsStored() {
     Instant begin = time.now();
-    start(
-        (_, flow) -> {
-          Instant now = flow.now();
-          flow.sleep("negative", Duration.ofSeconds(Long.MIN_VALUE));
-          flow.sleepUntil("past", Instant.MIN);
-          Optional<Note> none = flow.receive(Note.class, Duration.ofDays(-1));
-          flow.sleepUntil("tomorrow", now.plus(Duration.ofDays(1)));
-          Instant inStep = flow.step("clock", Instant.class, _ -> flow.now());
-          return none
-              + " "
-              + now
-              + " "
-              + Duration.between(now, inStep)
-              + " "
-              + flow.now().equals(inStep);
-        });
+    start((_, flow) -> {
+      Instant now = flow.now();
+      flow.sleep("negative", Duration.ofSeconds(Long.MIN_VALUE));
+      flow.sleepUntil("past", Instant.MIN);
+      Optional<Note> none = flow.receive(Note.class, Duration.ofDays(-1));
+      flow.sleepUntil("tomorrow", now.plus(Duration.ofDays(1)));
+      Instant inStep = flow.step("clock", Instant.class, _ -> flow.now());
+      return none
+          + " "
+          + now
+          + " "
+          + Duration.between(now, inStep)
+          + " "
+          + flow.now().equals(inStep);
+    });
     WorkflowStatus wait = await(Phase.WAITING, "tomorrow");
     assertEquals(Optional.of(begin.plus(Duration.ofDays(1))), wait.until());
     crashAndRestart();
@@ -58,11 +57,10 @@ class ArrivalsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-24")
   void sleepUntilTheEndOfTimeCanBeCancelled() {
-    start(
-        (input, flow) -> {
-          flow.sleepUntil("never", Instant.MAX);
-          return input;
-        });
+    start((input, flow) -> {
+      flow.sleepUntil("never", Instant.MAX);
+      return input;
+    });
     await(Phase.WAITING, "never");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
   }
@@ -70,16 +68,15 @@ class ArrivalsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-25")
   void messageThatArrivesBeforeTheInboxClosesIsReceived() {
-    start(
-        (_, flow) -> {
-          var all = new StringBuilder();
-          gate.pass(); // the function does not learn of the message that comes meanwhile
-          while (!flow.tryCloseInbox()) {
-            all.append(flow.receive(Note.class).text());
-          }
-          flow.sleep("replay", Duration.ofDays(1));
-          return all.toString();
-        });
+    start((_, flow) -> {
+      var all = new StringBuilder();
+      gate.pass(); // the function does not learn of the message that comes meanwhile
+      while (!flow.tryCloseInbox()) {
+        all.append(flow.receive(Note.class).text());
+      }
+      flow.sleep("replay", Duration.ofDays(1));
+      return all.toString();
+    });
     gate.awaitArrival();
     job().deliver("1", new Note("first"));
     gate.open();
@@ -140,18 +137,17 @@ class ArrivalsTest extends WorkflowTestBase {
   /// Starts the workflow "child" twice, and waits for a note before the second start.
   private void startParent(String first, String second) {
     type = type.withRetention(Duration.ofDays(1));
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return step(flow, input);
-          }
-          flow.start(type, "child", first);
-          String results = flow.await(type, "child") + flow.receive(Note.class).text();
-          flow.start(type, "child", second);
-          results += flow.await(type, "child");
-          flow.sleep("replay", Duration.ofHours(1));
-          return results;
-        });
+    start((input, flow) -> {
+      if (!input.equals("in")) {
+        return step(flow, input);
+      }
+      flow.start(type, "child", first);
+      String results = flow.await(type, "child") + flow.receive(Note.class).text();
+      flow.start(type, "child", second);
+      results += flow.await(type, "child");
+      flow.sleep("replay", Duration.ofHours(1));
+      return results;
+    });
     await(Phase.WAITING, "Note");
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.workflows.signals;
 
-import dev.talma.workflows.ActorCallsTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +22,7 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.ActorCallsTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,14 +242,13 @@ class KeptSignalsTest extends ActorCallsTestBase {
   @Tag("WF-46")
   void actorsSecondSignalIsParkedAtOnceAndHoldsUpNoLaterSignal() {
     code = (_, flow) -> flow.receive(News.class) + flow.receive(Note.class).text();
-    inActor(
-        ctx -> {
-          type.start(ctx, "1", "in");
-          type.deliver(ctx, "1", "stopped", paid(1_200));
-          type.deliver(ctx, "1", "stopped", paid(1_200));
-          type.deliver(ctx, "1", "stopped", paid(1_240));
-          type.deliver(ctx, "1", "end", new Note("!"));
-        });
+    inActor(ctx -> {
+      type.start(ctx, "1", "in");
+      type.deliver(ctx, "1", "stopped", paid(1_200));
+      type.deliver(ctx, "1", "stopped", paid(1_200));
+      type.deliver(ctx, "1", "stopped", paid(1_240));
+      type.deliver(ctx, "1", "end", new Note("!"));
+    });
     advanceUntil("the bill has ended", () -> job().status().phase().isEnded());
     assertEquals(paid(1_200) + "!", job().result(LONG));
     ParkedWork.Item parked = awaitOneParked();
@@ -342,11 +341,10 @@ class KeptSignalsTest extends ActorCallsTestBase {
       assertThrows(
           AskException.class,
           () ->
-              inActor(
-                  ctx -> {
-                    ctx.deleteState();
-                    call.run();
-                  }));
+              inActor(ctx -> {
+                ctx.deleteState();
+                call.run();
+              }));
     }
     assertEquals(Phase.NOT_STARTED, job("2").status().phase());
     finish();
@@ -355,14 +353,13 @@ class KeptSignalsTest extends ActorCallsTestBase {
   @Test
   @Tag("WF-8")
   void forkGetsAParkedSignalOnlyIfTheOperatorRetriesIt() {
-    start(
-        (_, flow) -> {
-          flow.sleep("packing", Duration.ofMinutes(1));
-          if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
-            throw new WorkflowFailedException("sold out");
-          }
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.sleep("packing", Duration.ofMinutes(1));
+      if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
+        throw new WorkflowFailedException("sold out");
+      }
+      return flow.receive(Note.class).text();
+    });
     job().deliver("payment", new Note("paid"));
     pass(await(Phase.WAITING, "packing"));
     String parked = awaitOneParked().id();
@@ -378,14 +375,13 @@ class KeptSignalsTest extends ActorCallsTestBase {
   @Tag("WF-8")
   void forkKeepsAnExpendableSignalThatItsOriginHasNotRead() {
     type = type.withExpendableMessages(Note.class);
-    start(
-        (_, flow) -> {
-          flow.sleep("packing", Duration.ofMinutes(1));
-          if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
-            throw new WorkflowFailedException("sold out");
-          }
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.sleep("packing", Duration.ofMinutes(1));
+      if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
+        throw new WorkflowFailedException("sold out");
+      }
+      return flow.receive(Note.class).text();
+    });
     job().deliver("approval", new Note("approved"));
     pass(await(Phase.WAITING, "packing"));
     await(Phase.FAILED, "sold out");

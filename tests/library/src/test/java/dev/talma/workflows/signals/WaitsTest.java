@@ -1,6 +1,5 @@
 package dev.talma.workflows.signals;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,15 +40,14 @@ class WaitsTest extends WorkflowTestBase {
   void longSleepHoldsNoActorAndKeepsItsDeadline() {
     long live = system().counters().live();
     Instant deadline = time.now().plus(Duration.ofDays(3));
-    start(
-        (_, flow) -> {
-          try {
-            flow.sleep("cooling off", Duration.ofDays(3));
-          } catch (Exception e) {
-            effect("caught " + e);
-          }
-          return step(flow, "woke");
-        });
+    start((_, flow) -> {
+      try {
+        flow.sleep("cooling off", Duration.ofDays(3));
+      } catch (Exception e) {
+        effect("caught " + e);
+      }
+      return step(flow, "woke");
+    });
     await(Phase.WAITING, "the sleep \"cooling off\"");
     clock()
         .advanceUntil(
@@ -64,20 +63,19 @@ class WaitsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-7")
   void freedThreadCanRunNoStepAndReturnNoResult() {
-    start(
-        (_, flow) -> {
-          try {
-            flow.sleep("long", Duration.ofDays(1));
-          } catch (Throwable _) {
-            try {
-              step(flow, "too early");
-            } catch (Throwable _) {
-              effect("refused");
-            }
-            return "too early";
-          }
-          return "woke";
-        });
+    start((_, flow) -> {
+      try {
+        flow.sleep("long", Duration.ofDays(1));
+      } catch (Throwable _) {
+        try {
+          step(flow, "too early");
+        } catch (Throwable _) {
+          effect("refused");
+        }
+        return "too early";
+      }
+      return "woke";
+    });
     awaitEffects("refused");
     pass(await(Phase.WAITING, "long"));
     assertEquals("woke", job().result(LONG));
@@ -87,14 +85,13 @@ class WaitsTest extends WorkflowTestBase {
   @Tag("WF-7")
   void shortWaitsDoNotReplayLongJournal() {
     AtomicInteger runs = new AtomicInteger();
-    start(
-        (_, flow) -> {
-          runs.incrementAndGet();
-          IntStream.range(0, 30).forEach(_ -> flow.undo("fill", _ -> {}));
-          return IntStream.range(0, 4)
-              .mapToObj(_ -> step(flow, flow.receive(Note.class).text()))
-              .collect(Collectors.joining());
-        });
+    start((_, flow) -> {
+      runs.incrementAndGet();
+      IntStream.range(0, 30).forEach(_ -> flow.undo("fill", _ -> {}));
+      return IntStream.range(0, 4)
+          .mapToObj(_ -> step(flow, flow.receive(Note.class).text()))
+          .collect(Collectors.joining());
+    });
     for (String text : List.of("a", "b", "c")) {
       await(Phase.WAITING, "Note");
       job().deliver(text, new Note(text));
@@ -112,13 +109,12 @@ class WaitsTest extends WorkflowTestBase {
   @Tag("WF-8")
   void earlyMessagesAreKeptInOrderAndUnreadExpendableOnesBecomeDeadLetters() {
     type = type.withExpendableMessages(Note.class);
-    start(
-        (_, flow) -> {
-          flow.sleep("busy", Duration.ofHours(1));
-          String first = flow.receive(Note.class).text();
-          flow.sleep("replay", Duration.ofHours(1));
-          return first + flow.receive(Approved.class).by() + flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.sleep("busy", Duration.ofHours(1));
+      String first = flow.receive(Note.class).text();
+      flow.sleep("replay", Duration.ofHours(1));
+      return first + flow.receive(Approved.class).by() + flow.receive(Note.class).text();
+    });
     job().deliver("1", new Approved("Ada"));
     for (String text : List.of("a", "b", "c")) {
       job().deliver("note " + text, new Note(text));
@@ -143,12 +139,11 @@ class WaitsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-8")
   void timeoutOfReceiveIsStored() {
-    start(
-        (_, flow) -> {
-          Optional<Approved> first = flow.receive(Approved.class, Duration.ofDays(3));
-          flow.sleep("replay", Duration.ofHours(1));
-          return first + " " + flow.receive(Approved.class, Duration.ZERO);
-        });
+    start((_, flow) -> {
+      Optional<Approved> first = flow.receive(Approved.class, Duration.ofDays(3));
+      flow.sleep("replay", Duration.ofHours(1));
+      return first + " " + flow.receive(Approved.class, Duration.ZERO);
+    });
     pass(await(Phase.WAITING, "Approved"));
     WorkflowStatus wait = await(Phase.WAITING, "replay");
     job().deliver("late", new Approved("Ada"));
@@ -160,17 +155,16 @@ class WaitsTest extends WorkflowTestBase {
   @Tag("WF-9")
   @Tag("WF-10")
   void cancellationLetsRunningStepFinishAndRunsUndos() {
-    start(
-        (_, flow) -> {
-          flow.undo("a", _ -> effect("undo a"));
-          flow.run(
-              "a",
-              _ -> {
-                gate.pass();
-                effect("a");
-              });
-          return step(flow, "b");
-        });
+    start((_, flow) -> {
+      flow.undo("a", _ -> effect("undo a"));
+      flow.run(
+          "a",
+          _ -> {
+            gate.pass();
+            effect("a");
+          });
+      return step(flow, "b");
+    });
     gate.awaitArrival();
     job().cancel();
     gate.open();
@@ -181,12 +175,11 @@ class WaitsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-9")
   void cancellationDuringStepComesBeforeEarlyMessage() {
-    start(
-        (_, flow) -> {
-          flow.sleep("first", Duration.ofHours(1));
-          flow.run("slow", _ -> gate.pass());
-          return flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      flow.sleep("first", Duration.ofHours(1));
+      flow.run("slow", _ -> gate.pass());
+      return flow.receive(Note.class).text();
+    });
     WorkflowStatus wait = await(Phase.WAITING, "first");
     job().deliver("early", new Note("early"));
     pass(wait);
@@ -200,15 +193,14 @@ class WaitsTest extends WorkflowTestBase {
   @Tag("WF-16")
   void startedWorkflowIsAwaitedAfterItsDeletion() {
     type = type.withRetention(Duration.ofHours(1));
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return flow.receive(Note.class).text();
-          }
-          flow.start(type, "child", "other");
-          flow.sleep("long", Duration.ofDays(30));
-          return flow.await(type, "child");
-        });
+    start((input, flow) -> {
+      if (!input.equals("in")) {
+        return flow.receive(Note.class).text();
+      }
+      flow.start(type, "child", "other");
+      flow.sleep("long", Duration.ofDays(30));
+      return flow.await(type, "child");
+    });
     WorkflowStatus wait = await(Phase.WAITING, "long");
     await(job("child"), Phase.WAITING, "Note");
     job("child").deliver("1", new Note("result"));
@@ -304,28 +296,27 @@ class WaitsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-16")
   void workflowStartsAndAwaitsOthers() {
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            flow.sleep("work", Duration.ofHours(1));
-            if (input.equals("bad")) {
-              throw new WorkflowFailedException("no luck");
-            }
-            return input;
-          }
-          flow.start(type, "good", "good");
-          flow.start(type, "bad", "bad");
-          String good = flow.await(type, "good");
-          List<Runnable> failing =
-              List.of(
-                  () -> flow.await(type, "bad"),
-                  () -> flow.await(type, "unknown"),
-                  () -> flow.start(type, "good", "other"));
-          return good
-              + failing.stream()
-                  .map(call -> assertThrows(StepFailedException.class, call::run).reason())
-                  .toList();
-        });
+    start((input, flow) -> {
+      if (!input.equals("in")) {
+        flow.sleep("work", Duration.ofHours(1));
+        if (input.equals("bad")) {
+          throw new WorkflowFailedException("no luck");
+        }
+        return input;
+      }
+      flow.start(type, "good", "good");
+      flow.start(type, "bad", "bad");
+      String good = flow.await(type, "good");
+      List<Runnable> failing =
+          List.of(
+              () -> flow.await(type, "bad"),
+              () -> flow.await(type, "unknown"),
+              () -> flow.start(type, "good", "other"));
+      return good
+          + failing.stream()
+              .map(call -> assertThrows(StepFailedException.class, call::run).reason())
+              .toList();
+    });
     await(Phase.WAITING, "the workflow \"job:good\"");
     await(job("good"), Phase.WAITING, "work");
     WorkflowStatus wait = await(job("bad"), Phase.WAITING, "work");

@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

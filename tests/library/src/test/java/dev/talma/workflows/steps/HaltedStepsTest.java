@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
@@ -17,6 +16,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -92,13 +92,12 @@ class HaltedStepsTest extends WorkflowTestBase {
                             ((List<?>) arguments[0]).size(),
                             new Store.Outcome.Rejected(new IOException("no " + REJECTED)))
                         : call.run());
-    start(
-        (_, flow) -> {
-          flow.undo("refund", _ -> effect("refund"));
-          return isParallel
-              ? flow.async("send", String.class, _ -> send(cause, flow), options).get()
-              : flow.step("send", String.class, _ -> send(cause, flow), options);
-        });
+    start((_, flow) -> {
+      flow.undo("refund", _ -> effect("refund"));
+      return isParallel
+          ? flow.async("send", String.class, _ -> send(cause, flow), options).get()
+          : flow.step("send", String.class, _ -> send(cause, flow), options);
+    });
     awaitHalt(cause, 1);
   }
 

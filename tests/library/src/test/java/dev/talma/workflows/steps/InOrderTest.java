@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.workflow.Promise;
@@ -9,6 +8,7 @@ import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -62,29 +62,28 @@ class InOrderTest extends WorkflowTestBase {
   @Test
   @Tag("WF-52")
   void halfFinishedLoopContinuesAndRefundsWhatEachItemHasPaid() {
-    start(
-        (_, flow) -> {
-          int price = 5; // only the first item has a discount
-          for (String item : items(flow, FIRST, it -> "buy " + it)) {
-            String purchase = item + price;
-            flow.run(
-                "buy " + item,
-                _ -> {
-                  if (item.equals("d") && !isDeployed) {
-                    throw new IOException("down");
-                  }
-                  effect("buy " + purchase);
-                },
-                StepOptions.undo((_, _) -> effect("refund " + purchase)));
-            price = 9;
-          }
-          return flow.step(
-              "ship",
-              String.class,
-              _ -> {
-                throw new StepRejectedException("no address");
-              });
-        });
+    start((_, flow) -> {
+      int price = 5; // only the first item has a discount
+      for (String item : items(flow, FIRST, it -> "buy " + it)) {
+        String purchase = item + price;
+        flow.run(
+            "buy " + item,
+            _ -> {
+              if (item.equals("d") && !isDeployed) {
+                throw new IOException("down");
+              }
+              effect("buy " + purchase);
+            },
+            StepOptions.undo((_, _) -> effect("refund " + purchase)));
+        price = 9;
+      }
+      return flow.step(
+          "ship",
+          String.class,
+          _ -> {
+            throw new StepRejectedException("no address");
+          });
+    });
     var wait = await(Phase.WAITING, "buy d");
     deploy();
     pass(wait);
@@ -97,18 +96,17 @@ class InOrderTest extends WorkflowTestBase {
   @Test
   @Tag("WF-52")
   void twoLoopsWithTheSameNamesKeepTheirOwnOrders() {
-    start(
-        (_, flow) -> {
-          var seen = new StringBuilder();
-          for (String item : items(flow, FIRST, it -> it)) {
-            seen.append(step(flow, item));
-            if (item.equals("a")) {
-              break;
-            }
-          }
-          items(flow, SECOND, it -> it).forEach(it -> seen.append(step(flow, it)));
-          return seen + " " + flow.receive(Approved.class).by();
-        });
+    start((_, flow) -> {
+      var seen = new StringBuilder();
+      for (String item : items(flow, FIRST, it -> it)) {
+        seen.append(step(flow, item));
+        if (item.equals("a")) {
+          break;
+        }
+      }
+      items(flow, SECOND, it -> it).forEach(it -> seen.append(step(flow, it)));
+      return seen + " " + flow.receive(Approved.class).by();
+    });
     await(Phase.WAITING, "Approved");
     deploy();
     assertEquals("cabdca ada", approve());
@@ -118,15 +116,14 @@ class InOrderTest extends WorkflowTestBase {
   @Test
   @Tag("WF-52")
   void childrenAreStartedAndAwaitedInTheOrdersOfTheJournal() {
-    start(
-        (_, flow) -> {
-          Map<String, Promise<String>> children = new HashMap<>();
-          items(flow, FIRST, it -> "1-" + it)
-              .forEach(it -> children.put(it, child(flow, parts, "1-" + it, it)));
-          var seen = new StringBuilder();
-          items(flow, SECOND, it -> "1-" + it).forEach(it -> seen.append(children.get(it).get()));
-          return seen + " " + flow.receive(Approved.class).by();
-        });
+    start((_, flow) -> {
+      Map<String, Promise<String>> children = new HashMap<>();
+      items(flow, FIRST, it -> "1-" + it)
+          .forEach(it -> children.put(it, child(flow, parts, "1-" + it, it)));
+      var seen = new StringBuilder();
+      items(flow, SECOND, it -> "1-" + it).forEach(it -> seen.append(children.get(it).get()));
+      return seen + " " + flow.receive(Approved.class).by();
+    });
     await(Phase.WAITING, "Approved");
     deploy();
     assertEquals("bdca ada", approve());
@@ -137,11 +134,10 @@ class InOrderTest extends WorkflowTestBase {
   @Tag("WF-52")
   void itemsWithOneNameAreRejectedBeforeAnyStep() {
     isDeployed = true;
-    start(
-        (_, flow) -> {
-          items(flow, FIRST, _ -> "label").forEach(_ -> step(flow, "label"));
-          return "done";
-        });
+    start((_, flow) -> {
+      items(flow, FIRST, _ -> "label").forEach(_ -> step(flow, "label"));
+      return "done";
+    });
     await(Phase.STUCK, "have the same name");
     assertEquals(List.of(), effects);
   }

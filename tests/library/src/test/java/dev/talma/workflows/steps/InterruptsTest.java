@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -77,17 +77,16 @@ class InterruptsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-21")
   void finalFailureAfterInterruptIsIgnored() {
-    start(
-        (_, flow) ->
-            flow.step(
-                "copy",
-                String.class,
-                key -> {
-                  if (swallowing(key).equals("fallback")) {
-                    throw new WorkflowFailedException("interrupted");
-                  }
-                  return "real";
-                }));
+    start((_, flow) ->
+        flow.step(
+            "copy",
+            String.class,
+            key -> {
+              if (swallowing(key).equals("fallback")) {
+                throw new WorkflowFailedException("interrupted");
+              }
+              return "real";
+            }));
     gate.awaitArrival();
     close();
     assertStepRunsAgain();
@@ -111,17 +110,16 @@ class InterruptsTest extends WorkflowTestBase {
     var other = WorkflowType.resilient("other", String.class, String.class, (input, _) -> input);
     otherTypes.add(other.actors());
     type = type.withStopTimeout(Duration.ofMinutes(10));
-    start(
-        (_, flow) -> {
-          flow.run(
-              "slow",
-              Retry.upTo(1).withTimeout(Duration.ofHours(1)),
-              _ -> {
-                gate.pass();
-                effect(other.on(flow.system(), "1").status().toString()); // starts an actor
-              });
-          return step(flow, flow.receive(Note.class).text());
-        });
+    start((_, flow) -> {
+      flow.run(
+          "slow",
+          Retry.upTo(1).withTimeout(Duration.ofHours(1)),
+          _ -> {
+            gate.pass();
+            effect(other.on(flow.system(), "1").status().toString()); // starts an actor
+          });
+      return step(flow, flow.receive(Note.class).text());
+    });
     gate.awaitArrival();
     Thread closer = Thread.ofVirtual().start(system()::close);
     awaitStoppingStep(system());
@@ -162,11 +160,10 @@ class InterruptsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-3")
   void stepSeesThreadLocalsOfItsFunction() {
-    start(
-        (input, flow) -> {
-          TENANT.set(input);
-          return flow.step("tenant", String.class, _ -> TENANT.get());
-        });
+    start((input, flow) -> {
+      TENANT.set(input);
+      return flow.step("tenant", String.class, _ -> TENANT.get());
+    });
     assertEquals("in", job().result(LONG));
   }
 }

@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +14,7 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.PaymentTestBase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -71,11 +71,10 @@ class KeepTryingTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void stepAfterThePivotKeepsTryingBeyondTheTime(boolean isParallel) {
-    start(
-        flow -> {
-          flow.pivot("shipped");
-          call(flow, isParallel, key -> isDown ? loseAnswer(key) : key, ONCE);
-        });
+    start(flow -> {
+      flow.pivot("shipped");
+      call(flow, isParallel, key -> isDown ? loseAnswer(key) : key, ONCE);
+    });
     passMinutes(15);
     assertContains("keeps failing", detailIn(Phase.STUCK));
     isDown = false;
@@ -129,15 +128,14 @@ class KeepTryingTest extends PaymentTestBase {
   @Tag("WF-35")
   @Test
   void stepWithoutAnOutcomeIsNotRepeated() {
-    start(
-        flow ->
-            flow.run(
-                "mail",
-                key -> {
-                  effects.add(key);
-                  throw new AssertionError("a bug");
-                },
-                ONCE));
+    start(flow ->
+        flow.run(
+            "mail",
+            key -> {
+              effects.add(key);
+              throw new AssertionError("a bug");
+            },
+            ONCE));
     passMinutes(5);
     assertEquals(1, effects.size());
   }

@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -13,6 +12,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,10 +74,9 @@ class ParallelGuideTest {
             "shop",
             test ->
                 test.withVirtualTime()
-                    .withSystem(
-                        s ->
-                            s.withStore(new MemoryStore())
-                                .withTypes(orders.actors(), PAYMENTS.actors())))) {
+                    .withSystem(s ->
+                        s.withStore(new MemoryStore())
+                            .withTypes(orders.actors(), PAYMENTS.actors())))) {
       var order = orders.on(system, "1").start(new Order("north"));
       assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));
       assertEquals(Optional.of(Stage.CHECKED), order.progress(Stage.class));

@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +18,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,14 +60,13 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void stepsRunAtOnceAndCrashRepeatsOnlyTheUnfinishedOnes() {
-    start(
-        (_, flow) -> {
-          var a = flow.async("a", String.class, _ -> effect("a"));
-          var b = flow.async("b", String.class, _ -> held("b"));
-          flow.any(a, b);
-          var c = flow.async("b", String.class, _ -> held(a.get() + "c"));
-          return String.join(" ", flow.all(List.of(c, b, a)));
-        });
+    start((_, flow) -> {
+      var a = flow.async("a", String.class, _ -> effect("a"));
+      var b = flow.async("b", String.class, _ -> held("b"));
+      flow.any(a, b);
+      var c = flow.async("b", String.class, _ -> held(a.get() + "c"));
+      return String.join(" ", flow.all(List.of(c, b, a)));
+    });
     gate.awaitArrivals(2);
     await(Phase.RUNNING, "\"b\"");
     crashAndRestart();
@@ -79,23 +78,22 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void eachStepIsRetriedByItselfAndCanWaitForHelp() {
-    start(
-        (_, flow) -> {
-          var flaky =
-              flow.async(
-                  "flaky",
-                  String.class,
-                  _ -> {
-                    effect("attempt " + flow.attempt().number());
-                    if (effects.size() < 3) {
-                      throw new IOException("down");
-                    }
-                    return "up";
-                  },
-                  Retry.upTo(2).thenWaitForHelp());
-          flow.sleep("rest", Duration.ofHours(1));
-          return flaky.get();
-        });
+    start((_, flow) -> {
+      var flaky =
+          flow.async(
+              "flaky",
+              String.class,
+              _ -> {
+                effect("attempt " + flow.attempt().number());
+                if (effects.size() < 3) {
+                  throw new IOException("down");
+                }
+                return "up";
+              },
+              Retry.upTo(2).thenWaitForHelp());
+      flow.sleep("rest", Duration.ofHours(1));
+      return flaky.get();
+    });
     WorkflowStatus pause = await(Phase.WAITING, "the next attempt of the step \"flaky\"");
     crashAndRestart();
     pass(pause);
@@ -111,15 +109,14 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void winnerIsStoredAndLosingMessageStays() {
-    start(
-        (_, flow) -> {
-          var note = flow.message(Note.class);
-          var late = flow.timer("deadline", Duration.ofDays(1));
-          String first = flow.any(note, late).equals(late) ? "late " : "early ";
-          var approval = flow.message(Approved.class);
-          flow.any(approval, flow.timer("second", Duration.ofDays(1)));
-          return first + approval.get().by() + flow.receive(Note.class).text();
-        });
+    start((_, flow) -> {
+      var note = flow.message(Note.class);
+      var late = flow.timer("deadline", Duration.ofDays(1));
+      String first = flow.any(note, late).equals(late) ? "late " : "early ";
+      var approval = flow.message(Approved.class);
+      flow.any(approval, flow.timer("second", Duration.ofDays(1)));
+      return first + approval.get().by() + flow.receive(Note.class).text();
+    });
     pass(await(Phase.WAITING, "Note or deadline"));
     await(Phase.WAITING, "Approved or second");
     job().deliver("1", new Note("!"));
@@ -132,26 +129,25 @@ class ParallelTest extends WorkflowTestBase {
   @Tag("WF-28")
   void failureEndsAllAtOnceAndUndosWaitForRunningSteps() {
     var failed = new CompletableFuture<Boolean>();
-    start(
-        (_, flow) -> {
-          var slow = flow.async("slow", String.class, _ -> held("slow"), undone("slow"));
-          var bad =
-              flow.<String>async(
-                  "bad",
-                  String.class,
-                  _ -> {
-                    gate.awaitArrival();
-                    throw new WorkflowFailedException("declined");
-                  });
-          try {
-            flow.all(slow, bad);
-            return "done";
-          } catch (StepFailedException declined) {
-            flow.async("never", String.class, _ -> effect("never"), undone("never"));
-            failed.complete(true);
-            throw declined;
-          }
-        });
+    start((_, flow) -> {
+      var slow = flow.async("slow", String.class, _ -> held("slow"), undone("slow"));
+      var bad =
+          flow.<String>async(
+              "bad",
+              String.class,
+              _ -> {
+                gate.awaitArrival();
+                throw new WorkflowFailedException("declined");
+              });
+      try {
+        flow.all(slow, bad);
+        return "done";
+      } catch (StepFailedException declined) {
+        flow.async("never", String.class, _ -> effect("never"), undone("never"));
+        failed.complete(true);
+        throw declined;
+      }
+    });
     assertTrue(failed.join());
     await(Phase.RUNNING, "slow");
     assertEquals(List.of(), effects);
@@ -163,31 +159,29 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void forgottenStepStillCounts() {
-    start(
-        (_, flow) -> {
-          flow.async(
-              "mail",
-              String.class,
-              _ -> {
-                throw new WorkflowFailedException("no address");
-              });
-          return "done";
-        });
+    start((_, flow) -> {
+      flow.async(
+          "mail",
+          String.class,
+          _ -> {
+            throw new WorkflowFailedException("no address");
+          });
+      return "done";
+    });
     await(Phase.FAILED, "no address");
   }
 
   @Test
   @Tag("WF-28")
   void cancellationReachesInterruptibleStepsAndChildren() {
-    start(
-        (input, flow) -> {
-          if (input.equals("in")) {
-            child(flow, type, "child", "part");
-            flow.async("a", String.class, _ -> held("a"), undone("a").interruptible());
-            return flow.step("b", String.class, _ -> held("b"), undone("b").interruptible());
-          }
-          return flow.receive(Note.class).text();
-        });
+    start((input, flow) -> {
+      if (input.equals("in")) {
+        child(flow, type, "child", "part");
+        flow.async("a", String.class, _ -> held("a"), undone("a").interruptible());
+        return flow.step("b", String.class, _ -> held("b"), undone("b").interruptible());
+      }
+      return flow.receive(Note.class).text();
+    });
     gate.awaitArrivals(2);
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("undo b ?", "undo a ?"), effects);
@@ -197,17 +191,16 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void loserCanBeCancelled() {
-    start(
-        (_, flow) -> {
-          var slow = flow.async("slow", String.class, _ -> held("slow"));
-          flow.any(slow, flow.message(Note.class));
-          slow.cancel();
-          try {
-            return slow.get();
-          } catch (StepFailedException cancelled) {
-            return cancelled.reason();
-          }
-        });
+    start((_, flow) -> {
+      var slow = flow.async("slow", String.class, _ -> held("slow"));
+      flow.any(slow, flow.message(Note.class));
+      slow.cancel();
+      try {
+        return slow.get();
+      } catch (StepFailedException cancelled) {
+        return cancelled.reason();
+      }
+    });
     gate.awaitArrival();
     job().deliver("1", new Note("stop"));
     assertEquals("it was cancelled", job().result(LONG));
@@ -217,9 +210,8 @@ class ParallelTest extends WorkflowTestBase {
   @Tag("WF-28")
   void deadlineCancelsTheWorkflow() {
     type = type.withDeadline(Duration.ofDays(2));
-    start(
-        (_, flow) ->
-            flow.step("a", String.class, _ -> "a", undone("a")) + flow.receive(Note.class));
+    start((_, flow) ->
+        flow.step("a", String.class, _ -> "a", undone("a")) + flow.receive(Note.class));
     await(Phase.WAITING, "Note");
     crashAndRestart();
     time.advance(Duration.ofDays(2));
@@ -239,14 +231,12 @@ class ParallelTest extends WorkflowTestBase {
           }
           return "sent";
         };
-    start(
-        (_, flow) -> {
-          flow.step("a", String.class, _ -> "a", undone("a"));
-          flow.any(
-              flow.async("quote", String.class, down, patient), flow.timer("now", Duration.ZERO));
-          flow.async("mail", String.class, down, patient);
-          return "shipped";
-        });
+    start((_, flow) -> {
+      flow.step("a", String.class, _ -> "a", undone("a"));
+      flow.any(flow.async("quote", String.class, down, patient), flow.timer("now", Duration.ZERO));
+      flow.async("mail", String.class, down, patient);
+      return "shipped";
+    });
     await(Phase.STUCK, "waits for help");
     Await.until(
         "both have failed", PATIENCE, () -> stored().split("waits for help", -1).length > 3);
@@ -362,12 +352,11 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-28")
   void messageAfterTheDeadlineLosesAlsoIfTheFunctionLooksLate() {
-    start(
-        (_, flow) -> {
-          var deadline = flow.timer("deadline", Duration.ofHours(1));
-          flow.receive(Approved.class);
-          return "late " + flow.any(flow.message(Note.class), deadline).equals(deadline);
-        });
+    start((_, flow) -> {
+      var deadline = flow.timer("deadline", Duration.ofHours(1));
+      flow.receive(Approved.class);
+      return "late " + flow.any(flow.message(Note.class), deadline).equals(deadline);
+    });
     await(Phase.WAITING, "Approved");
     time.advance(Duration.ofHours(2));
     job().deliver("1", new Note("too late"));
@@ -380,22 +369,21 @@ class ParallelTest extends WorkflowTestBase {
   void cancellationPassesBusyFunctionAndUndoWaitsForDeafStep() {
     var begun = new CompletableFuture<Boolean>();
     var release = new CompletableFuture<String>();
-    start(
-        (_, flow) -> {
-          var deaf =
-              flow.async(
-                  "deaf",
-                  String.class,
-                  _ -> {
-                    begun.complete(true);
-                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
-                    effect("interrupted");
-                    return effect(release.join());
-                  },
-                  undone("deaf").interruptible());
-          flow.run("busy", _ -> gate.pass());
-          return deaf.get();
-        });
+    start((_, flow) -> {
+      var deaf =
+          flow.async(
+              "deaf",
+              String.class,
+              _ -> {
+                begun.complete(true);
+                assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                effect("interrupted");
+                return effect(release.join());
+              },
+              undone("deaf").interruptible());
+      flow.run("busy", _ -> gate.pass());
+      return deaf.get();
+    });
     gate.awaitArrival();
     assertTrue(begun.join());
     job().cancel();
@@ -411,20 +399,19 @@ class ParallelTest extends WorkflowTestBase {
   @Test
   @Tag("WF-15")
   void parallelStepThatKeepsEndingItsRunGetsPauses() {
-    start(
-        (_, flow) ->
-            flow.async(
-                    "fatal",
-                    String.class,
-                    _ -> {
-                      if (effects.size() < 4) {
-                        effect("kill");
-                        flow.system().actor(type.actors(), "1").kill();
-                        gate.pass();
-                      }
-                      return "survived";
-                    })
-                .get());
+    start((_, flow) ->
+        flow.async(
+                "fatal",
+                String.class,
+                _ -> {
+                  if (effects.size() < 4) {
+                    effect("kill");
+                    flow.system().actor(type.actors(), "1").kill();
+                    gate.pass();
+                  }
+                  return "survived";
+                })
+            .get());
     pass(await(Phase.WAITING, "4 runs without progress"));
     assertEquals("survived", job().result(LONG));
   }

@@ -103,10 +103,9 @@ class RejectedStepTest {
   void stepThatThrowsARejectionIsNotRetried() {
     assertEquals(
         NoFunds.class.getName(),
-        run(
-            _ -> {
-              throw new NoFunds();
-            }));
+        run(_ -> {
+          throw new NoFunds();
+        }));
     assertEquals(1, attempts.get());
   }
 
@@ -129,12 +128,11 @@ class RejectedStepTest {
   void anotherFailureBetweenTwoRejectionsEndsTheRow() {
     assertEquals(
         "paid",
-        run(
-            key -> {
-              if (attempts.get() == 2) {
-                throw new IOException("the network is down");
-              }
-              pay(attempts.get() < 4 ? "ann" : "rich", key);
-            }));
+        run(key -> {
+          if (attempts.get() == 2) {
+            throw new IOException("the network is down");
+          }
+          pay(attempts.get() < 4 ? "ann" : "rich", key);
+        }));
   }
 }

@@ -1,7 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +11,8 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.PaymentTestBase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -49,19 +49,18 @@ class RejectedStepsTest extends PaymentTestBase {
   @Tag("WF-36")
   @Test
   void rejectionLeavesNoNoteAfterAReplay() {
-    start(
-        flow -> {
-          for (boolean isParallel : List.of(false, true)) {
-            for (var options : List.of(refund(flow), StepOptions.undoneBy("other"))) {
-              try {
-                call(flow, isParallel, this::decline, options);
-              } catch (StepFailedException _) {
-                flow.run("wallet", _ -> {});
-              }
-            }
+    start(flow -> {
+      for (boolean isParallel : List.of(false, true)) {
+        for (var options : List.of(refund(flow), StepOptions.undoneBy("other"))) {
+          try {
+            call(flow, isParallel, this::decline, options);
+          } catch (StepFailedException _) {
+            flow.run("wallet", _ -> {});
           }
-          flow.sleep("rest", Duration.ofMinutes(1));
-        });
+        }
+      }
+      flow.sleep("rest", Duration.ofMinutes(1));
+    });
     crash();
     assertEquals("the sleep \"rest\"", detailIn(Phase.WAITING));
     passMinutes(2);
@@ -73,13 +72,12 @@ class RejectedStepsTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void rejectionAfterALostAnswerIsRefunded(boolean isParallel) {
-    start(
-        flow ->
-            call(
-                flow,
-                isParallel,
-                key -> effects.isEmpty() ? loseAnswer(key) : decline(key),
-                refund(flow)));
+    start(flow ->
+        call(
+            flow,
+            isParallel,
+            key -> effects.isEmpty() ? loseAnswer(key) : decline(key),
+            refund(flow)));
     passMinutes(1);
     assertRefundAfterTwoAttempts();
   }
@@ -111,10 +109,8 @@ class RejectedStepsTest extends PaymentTestBase {
   @Tag("WF-36")
   @Test
   void rejectionAfterALostAnswerNeedsAConfirmationToStartOver() {
-    start(
-        flow ->
-            flow.step(
-                "card", String.class, key -> effects.isEmpty() ? loseAnswer(key) : decline(key)));
+    start(flow ->
+        flow.step("card", String.class, key -> effects.isEmpty() ? loseAnswer(key) : decline(key)));
     passMinutes(1);
     assertContains(
         "the step \"card\"",

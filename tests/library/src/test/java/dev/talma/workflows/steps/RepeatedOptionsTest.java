@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -9,6 +8,7 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +25,11 @@ class RepeatedOptionsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-47")
   void secondUndoStopsTheWorkflowBeforeItsStep() {
-    start(
-        (in, flow) -> {
-          StepOptions<Object> refund = StepOptions.undo((_, _) -> effect("refund"));
-          flow.run("charge", _ -> effect("charge"), refund.withUndo((_, _) -> effect("mail")));
-          return in;
-        });
+    start((in, flow) -> {
+      StepOptions<Object> refund = StepOptions.undo((_, _) -> effect("refund"));
+      flow.run("charge", _ -> effect("charge"), refund.withUndo((_, _) -> effect("mail")));
+      return in;
+    });
     await(Phase.STUCK, "already have an undo");
     assertEquals(List.of(), effects);
   }
@@ -52,13 +51,12 @@ class RepeatedOptionsTest extends WorkflowTestBase {
   @Tag("WF-47")
   void stepsAddTheirOwnUndosToSharedOptions() {
     otherTypes.add(BANK.actors());
-    start(
-        (_, flow) -> {
-          StepOptions<Object> shared = StepOptions.retry(Retry.upTo(2)).withLimit(BANK);
-          flow.run("a", _ -> {}, shared.withUndo((_, _) -> effect("undo a")));
-          flow.run("b", _ -> {}, shared.withUndo((_, _) -> effect("undo b")));
-          throw new WorkflowFailedException("sold out");
-        });
+    start((_, flow) -> {
+      StepOptions<Object> shared = StepOptions.retry(Retry.upTo(2)).withLimit(BANK);
+      flow.run("a", _ -> {}, shared.withUndo((_, _) -> effect("undo a")));
+      flow.run("b", _ -> {}, shared.withUndo((_, _) -> effect("undo b")));
+      throw new WorkflowFailedException("sold out");
+    });
     await(Phase.FAILED, "sold out");
     assertEquals(List.of("undo b", "undo a"), effects);
   }

@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
@@ -10,6 +9,7 @@ import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

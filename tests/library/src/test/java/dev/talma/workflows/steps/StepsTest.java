@@ -1,6 +1,5 @@
 package dev.talma.workflows.steps;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +19,7 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,23 +153,22 @@ class StepsTest extends WorkflowTestBase {
   @Tag("WF-5")
   @Tag("WF-6")
   void attemptsSurviveCrashesAndEndAfterFive() {
-    start(
-        (_, flow) -> {
-          try {
-            flow.run(
-                "mail",
-                key -> {
-                  keys.add(key);
-                  throw new IOException("attempt " + keys.size());
-                },
-                Retry.standard().thenFail());
-            return "sent";
-          } catch (StepFailedException failed) {
-            effect(failed.exception() + " " + failed.reason() + " " + failed.getCause());
-            flow.sleep("replay", Duration.ofDays(1));
-            throw failed;
-          }
-        });
+    start((_, flow) -> {
+      try {
+        flow.run(
+            "mail",
+            key -> {
+              keys.add(key);
+              throw new IOException("attempt " + keys.size());
+            },
+            Retry.standard().thenFail());
+        return "sent";
+      } catch (StepFailedException failed) {
+        effect(failed.exception() + " " + failed.reason() + " " + failed.getCause());
+        flow.sleep("replay", Duration.ofDays(1));
+        throw failed;
+      }
+    });
     for (int attempt = 1; attempt < 5; attempt++) {
       WorkflowStatus wait = await(Phase.WAITING, "IOException: attempt " + attempt);
       double seconds = Duration.between(time.now(), wait.until().orElseThrow()).toMillis() / 1e3;
@@ -191,14 +190,13 @@ class StepsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-5")
   void workflowFailedExceptionEndsTheAttempts() {
-    start(
-        (_, flow) ->
-            flow.step(
-                "charge",
-                String.class,
-                _ -> {
-                  throw new WorkflowFailedException(effect("declined"));
-                }));
+    start((_, flow) ->
+        flow.step(
+            "charge",
+            String.class,
+            _ -> {
+              throw new WorkflowFailedException(effect("declined"));
+            }));
     await(Phase.FAILED, "The step \"charge\" has failed: declined");
     assertEquals(List.of("declined"), effects);
   }
@@ -208,19 +206,18 @@ class StepsTest extends WorkflowTestBase {
   void attemptThatIgnoresItsInterruptFailsAtItsTimeLimit() {
     type = type.withMaxRunning(1); // the hanging attempt must give its place back
     Semaphore release = new Semaphore(0);
-    start(
-        (_, flow) ->
-            flow.step(
-                "slow",
-                String.class,
-                _ -> {
-                  effect("attempt");
-                  if (effects.size() == 1) {
-                    release.acquireUninterruptibly();
-                    return "late";
-                  }
-                  return "second";
-                }));
+    start((_, flow) ->
+        flow.step(
+            "slow",
+            String.class,
+            _ -> {
+              effect("attempt");
+              if (effects.size() == 1) {
+                release.acquireUninterruptibly();
+                return "late";
+              }
+              return "second";
+            }));
     awaitEffects("attempt");
     time.advance(Duration.ofMinutes(5));
     pass(await(Phase.WAITING, "TimeoutException"));
@@ -232,11 +229,10 @@ class StepsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-5")
   void interruptOfShutdownIsNoFailedAttempt() {
-    start(
-        (_, flow) -> {
-          flow.run("once", Retry.upTo(1), _ -> gate.pass());
-          return "done";
-        });
+    start((_, flow) -> {
+      flow.run("once", Retry.upTo(1), _ -> gate.pass());
+      return "done";
+    });
     gate.awaitArrival();
     ActorSystem closing = system();
     closing.terminate();
@@ -254,14 +250,13 @@ class StepsTest extends WorkflowTestBase {
   void firstRunSeesDecodedResults() {
     List<Room> made = new ArrayList<>(List.of(new Room(7, new HashSet<>(Set.of("bed")))));
     List<List<Room>> seen = new CopyOnWriteArrayList<>();
-    start(
-        (_, flow) -> {
-          seen.add(flow.step("rooms", ValueType.listOf(Room.class), _ -> made));
-          var named = new ValueType<Map<String, Room>>() {};
-          Room room = flow.step("map", named, _ -> Map.of("a", made.getFirst())).get("a");
-          flow.sleep("replay", Duration.ofHours(1));
-          return "room " + room.number();
-        });
+    start((_, flow) -> {
+      seen.add(flow.step("rooms", ValueType.listOf(Room.class), _ -> made));
+      var named = new ValueType<Map<String, Room>>() {};
+      Room room = flow.step("map", named, _ -> Map.of("a", made.getFirst())).get("a");
+      flow.sleep("replay", Duration.ofHours(1));
+      return "room " + room.number();
+    });
     WorkflowStatus wait = await(Phase.WAITING, "replay");
     made.clear();
     pass(wait);
@@ -317,18 +312,17 @@ class StepsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-15")
   void runsWithoutProgressAreDelayed() {
-    start(
-        (_, flow) -> {
-          flow.run(
-              "deadly",
-              _ -> {
-                if (effect("run") != null && effects.size() <= 5) {
-                  flow.system().actor(type.actors(), flow.name()).kill();
-                  new CountDownLatch(1).await();
-                }
-              });
-          return "survived";
-        });
+    start((_, flow) -> {
+      flow.run(
+          "deadly",
+          _ -> {
+            if (effect("run") != null && effects.size() <= 5) {
+              flow.system().actor(type.actors(), flow.name()).kill();
+              new CountDownLatch(1).await();
+            }
+          });
+      return "survived";
+    });
     awaitEffects("run", "run", "run", "run"); // each kill starts the next run
     WorkflowStatus wait = await(Phase.WAITING, "after 4 runs without progress");
     assertEquals(Optional.of(time.now().plusSeconds(2)), wait.until());

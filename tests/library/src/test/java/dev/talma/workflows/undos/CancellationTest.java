@@ -1,6 +1,5 @@
 package dev.talma.workflows.undos;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,6 +9,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -39,12 +39,11 @@ class CancellationTest extends WorkflowTestBase {
             throw new IOException("busy");
           }
         };
-    start(
-        (input, flow) -> {
-          bookRoom(flow);
-          flow.undo("taxi", cancelTaxi);
-          return "" + Integer.parseInt(input);
-        });
+    start((input, flow) -> {
+      bookRoom(flow);
+      flow.undo("taxi", cancelTaxi);
+      return "" + Integer.parseInt(input);
+    });
     await(Phase.STUCK, "NumberFormatException");
     job().cancel();
     WorkflowStatus wait = await(Phase.WAITING, "undo \"taxi\"");
@@ -91,11 +90,10 @@ class CancellationTest extends WorkflowTestBase {
   void callerLearnsThatItCameTooLate() {
     assertContains(
         "was not started", assertThrows(IllegalStateException.class, () -> job().cancel(LONG)));
-    start(
-        (input, flow) -> {
-          flow.run("last", _ -> gate.pass());
-          return input;
-        });
+    start((input, flow) -> {
+      flow.run("last", _ -> gate.pass());
+      return input;
+    });
     gate.awaitArrival();
     assertEquals(Cancellation.PENDING, job().cancel(Duration.ZERO));
     gate.open();

@@ -92,10 +92,9 @@ class FallbackGuideTest {
             "shop",
             test ->
                 test.withVirtualTime()
-                    .withSystem(
-                        s ->
-                            s.withStore(new MemoryStore())
-                                .withTypes(orders.actors(), parts.actors())))) {
+                    .withSystem(s ->
+                        s.withStore(new MemoryStore())
+                            .withTypes(orders.actors(), parts.actors())))) {
       assertEquals("ship", TestWorkflows.finish(system, orders.on(system, "1").start("ship")));
       var mail = parts.on(system, "1-mail");
       if (mail.status().phase() != Phase.NOT_STARTED) {

@@ -1,7 +1,5 @@
 package dev.talma.workflows.undos;
 
-import dev.talma.workflows.WorkflowTestBase;
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +13,8 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflows.PaymentTestBase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -95,13 +95,12 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @EnumSource
   void statusNamesAPendingUndoUntilCompensateRunsIt(Card card) {
-    start(
-        flow -> {
-          pay(flow, card);
-          flow.sleep("first", Duration.ofMinutes(2));
-          flow.compensate();
-          flow.sleep("second", Duration.ofDays(60));
-        });
+    start(flow -> {
+      pay(flow, card);
+      flow.sleep("first", Duration.ofMinutes(2));
+      flow.compensate();
+      flow.sleep("second", Duration.ofDays(60));
+    });
     passMinutes(1);
     String before = detailIn(Phase.WAITING);
     assertContains(PENDING, before);
@@ -120,11 +119,10 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void statusNamesACallThatFailsWhileTheFunctionSleeps(boolean isChild) {
-    start(
-        flow -> {
-          Promise<String> _ = slowCard(flow, isChild);
-          flow.sleep("stay", Duration.ofDays(60));
-        });
+    start(flow -> {
+      Promise<String> _ = slowCard(flow, isChild);
+      flow.sleep("stay", Duration.ofDays(60));
+    });
     assertFalse(order().status().detail().contains(PENDING));
     passMinutes(2);
     assertContains(PENDING, detailIn(Phase.WAITING));
@@ -134,11 +132,10 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @EnumSource
   void cancellationDuringTheLastStepIsTooLate(Card card) {
-    start(
-        flow -> {
-          pay(flow, card);
-          flow.run("deliver", _ -> workMinutes(2));
-        });
+    start(flow -> {
+      pay(flow, card);
+      flow.run("deliver", _ -> workMinutes(2));
+    });
     passMinutes(1);
     assertContains(PENDING, detailIn(Phase.RUNNING));
     order().cancel();
@@ -151,23 +148,22 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(ints = {2, 4})
   void cancellationDuringTheLastStepIsTooLateAfterAFailedAll(int minutesOfStock) {
-    start(
-        flow -> {
-          Promise<String> stock =
-              flow.async(
-                  "stock",
-                  String.class,
-                  key -> {
-                    workMinutes(minutesOfStock);
-                    return key;
-                  });
-          try {
-            var _ = flow.all(List.of(slowCard(flow, false), stock));
-          } catch (StepFailedException _) {
-            flow.run("wallet", _ -> effects.add("wallet"), undo("refund wallet"));
-          }
-          flow.run("deliver", _ -> workMinutes(2));
-        });
+    start(flow -> {
+      Promise<String> stock =
+          flow.async(
+              "stock",
+              String.class,
+              key -> {
+                workMinutes(minutesOfStock);
+                return key;
+              });
+      try {
+        var _ = flow.all(List.of(slowCard(flow, false), stock));
+      } catch (StepFailedException _) {
+        flow.run("wallet", _ -> effects.add("wallet"), undo("refund wallet"));
+      }
+      flow.run("deliver", _ -> workMinutes(2));
+    });
     passMinutes(2);
     order().cancel();
     passMinutes(5);
@@ -180,26 +176,25 @@ class FallbacksTest extends PaymentTestBase {
   @ValueSource(booleans = {false, true})
   void forkRefundsAFailedStepThatItKeepsByItsOldKey(boolean isParallel) {
     var isRepaired = new AtomicBoolean();
-    start(
-        flow -> {
-          try {
-            call(
-                flow,
-                isParallel,
-                key -> {
-                  effects.add(key);
-                  throw new WorkflowFailedException("unclear");
-                },
-                StepOptions.undo((_, _) -> effects.add(flow.attempt().stepKey())));
-          } catch (StepFailedException _) {
-            // the wallet pays
-          }
-          flow.step(
-              "pack",
-              String.class,
-              _ -> isRepaired.getAndSet(true) ? "packed" : fail(),
-              Retry.upTo(1).thenWaitForHelp());
-        });
+    start(flow -> {
+      try {
+        call(
+            flow,
+            isParallel,
+            key -> {
+              effects.add(key);
+              throw new WorkflowFailedException("unclear");
+            },
+            StepOptions.undo((_, _) -> effects.add(flow.attempt().stepKey())));
+      } catch (StepFailedException _) {
+        // the wallet pays
+      }
+      flow.step(
+          "pack",
+          String.class,
+          _ -> isRepaired.getAndSet(true) ? "packed" : fail(),
+          Retry.upTo(1).thenWaitForHelp());
+    });
     assertEquals("tea", order().withOverride().fork("2", "pack").result(WorkflowTestBase.PATIENCE));
     assertEquals(List.of(effects.getFirst(), effects.getFirst()), effects);
   }
@@ -207,11 +202,10 @@ class FallbacksTest extends PaymentTestBase {
   @Tag("WF-38")
   @Test
   void compensateCanBeAddedBehindAnOpenWorkflow() {
-    start(
-        flow -> {
-          pay(flow, Card.STEP);
-          flow.sleep("stay", Duration.ofMinutes(1));
-        });
+    start(flow -> {
+      pay(flow, Card.STEP);
+      flow.sleep("stay", Duration.ofMinutes(1));
+    });
     code =
         flow -> {
           pay(flow, Card.STEP);
@@ -239,18 +233,17 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void operatorIsAskedIfOnlyTheUndoOfAnotherRoundHasRun(boolean isParallel) {
-    start(
-        flow -> {
-          try {
-            flow.run("authorize", _ -> fail(), undo("void the first"));
-          } catch (StepFailedException _) {
-            try {
-              capture(flow, isParallel);
-            } catch (StepFailedException _) {
-              flow.pivot("paid in another way");
-            }
-          }
-        });
+    start(flow -> {
+      try {
+        flow.run("authorize", _ -> fail(), undo("void the first"));
+      } catch (StepFailedException _) {
+        try {
+          capture(flow, isParallel);
+        } catch (StepFailedException _) {
+          flow.pivot("paid in another way");
+        }
+      }
+    });
     assertContains("the undo \"card\" waits for help", detailIn(Phase.STUCK));
     assertEquals(List.of("void the first"), effects);
   }
@@ -267,15 +260,14 @@ class FallbacksTest extends PaymentTestBase {
   @ParameterizedTest
   @CsvSource({"60, 8, true", "1, 4, true", "6, 8, false"})
   void undoHasTheLongerOfTwoTimeouts(int timeout, int work, boolean finishes) {
-    start(
-        flow ->
-            flow.run(
-                "import",
-                _ -> fail(),
-                Retry.upTo(1)
-                    .withTimeout(Duration.ofMinutes(timeout))
-                    .thenFail()
-                    .withUndo((_, _) -> workMinutes(work))));
+    start(flow ->
+        flow.run(
+            "import",
+            _ -> fail(),
+            Retry.upTo(1)
+                .withTimeout(Duration.ofMinutes(timeout))
+                .thenFail()
+                .withUndo((_, _) -> workMinutes(work))));
     passMinutes(9);
     assertEquals(finishes, order().status().phase().isEnded());
   }
@@ -283,14 +275,13 @@ class FallbacksTest extends PaymentTestBase {
   @Tag("WF-37")
   @Test
   void undoOfAChildHasNoStepKey() {
-    start(
-        flow ->
-            flow.child(
-                    payments,
-                    "1",
-                    "",
-                    StepOptions.undo((_, _) -> effects.add(flow.attempt().stepKey())))
-                .get());
+    start(flow ->
+        flow.child(
+                payments,
+                "1",
+                "",
+                StepOptions.undo((_, _) -> effects.add(flow.attempt().stepKey())))
+            .get());
     passMinutes(1);
     assertContains("stepKey() works only", detailIn(Phase.STUCK));
   }
@@ -299,13 +290,12 @@ class FallbacksTest extends PaymentTestBase {
   @Test
   void workflowWaitsThroughARollbackForTheCodeWithItsChange() {
     var isNew = new AtomicBoolean(true);
-    start(
-        flow -> {
-          if (isNew.get() && flow.changed("check")) {
-            flow.run("check", _ -> {});
-          }
-          flow.sleep("stay", Duration.ofMinutes(1));
-        });
+    start(flow -> {
+      if (isNew.get() && flow.changed("check")) {
+        flow.run("check", _ -> {});
+      }
+      flow.sleep("stay", Duration.ofMinutes(1));
+    });
     isNew.set(false);
     passMinutes(2);
     assertContains("needs the code with that change", detailIn(Phase.STUCK));

@@ -1,6 +1,5 @@
 package dev.talma.workflows.undos;
 
-import dev.talma.workflows.PaymentTestBase;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +12,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.PaymentTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,17 +66,16 @@ class NothingToUndoTest extends PaymentTestBase {
   void undoLooksAgainAfterTheGracePeriodAndLaterUndosWait(boolean isParallel, boolean booksLate) {
     List<String> attempts = new CopyOnWriteArrayList<>();
     try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          flow -> {
-            flow.undo("stock", _ -> effects.add("release"));
-            charge(
-                flow,
-                isParallel,
-                key -> {
-                  attempts.add(key + flow.attempt().number());
-                  refund();
-                });
-          });
+      start(flow -> {
+        flow.undo("stock", _ -> effects.add("release"));
+        charge(
+            flow,
+            isParallel,
+            key -> {
+              attempts.add(key + flow.attempt().number());
+              refund();
+            });
+      });
       passSeconds(11);
       assertContains("no such payment", detailIn(Phase.WAITING));
       assertEquals(List.of(), effects);
@@ -109,15 +108,14 @@ class NothingToUndoTest extends PaymentTestBase {
   @ParameterizedTest
   @CsvSource({"false, 9", "false, 10", "true, 9", "true, 10"})
   void compensateWaitsOnlyForTheRestOfTheTime(boolean isParallel, int pause) {
-    start(
-        flow -> {
-          try {
-            charge(flow, isParallel, _ -> refund());
-          } catch (StepFailedException _) {
-            flow.sleep("wallet", Duration.ofSeconds(pause));
-            flow.compensate();
-          }
-        });
+    start(flow -> {
+      try {
+        charge(flow, isParallel, _ -> refund());
+      } catch (StepFailedException _) {
+        flow.sleep("wallet", Duration.ofSeconds(pause));
+        flow.compensate();
+      }
+    });
     passSeconds(13);
     assertEquals("", detailIn(Phase.DONE));
     assertEquals(pause == 9 ? List.of(11L, 12L) : List.of(12L), secondsOfLooks);
@@ -125,16 +123,15 @@ class NothingToUndoTest extends PaymentTestBase {
 
   @Test
   void attemptThatBeganTooEarlyIsRepeatedAlsoIfItEndsLate() {
-    start(
-        flow ->
-            charge(
-                flow,
-                false,
-                _ -> {
-                  effects.add("look");
-                  workSeconds(2);
-                  throw new NothingToUndoException("no such payment", Duration.ofSeconds(1));
-                }));
+    start(flow ->
+        charge(
+            flow,
+            false,
+            _ -> {
+              effects.add("look");
+              workSeconds(2);
+              throw new NothingToUndoException("no such payment", Duration.ofSeconds(1));
+            }));
     passSeconds(7);
     assertContains("no answer", detailIn(Phase.FAILED));
     assertEquals(List.of("look", "look"), effects);
@@ -142,17 +139,16 @@ class NothingToUndoTest extends PaymentTestBase {
 
   @Test
   void stuckUndoOnlyWaitsOnceItsServiceAnswersAndTenMinutesAreTheDefault() {
-    start(
-        flow ->
-            charge(
-                flow,
-                false,
-                _ -> {
-                  boolean isDown = time.now().isBefore(begin.plusSeconds(40));
-                  throw isDown
-                      ? new IOException("down")
-                      : new NothingToUndoException("no such payment");
-                }));
+    start(flow ->
+        charge(
+            flow,
+            false,
+            _ -> {
+              boolean isDown = time.now().isBefore(begin.plusSeconds(40));
+              throw isDown
+                  ? new IOException("down")
+                  : new NothingToUndoException("no such payment");
+            }));
     passSeconds(30);
     assertContains("down", detailIn(Phase.STUCK));
     passSeconds(70);
@@ -165,16 +161,15 @@ class NothingToUndoTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void timeOfACancelledStepCountsFromTheEndOfItsAttempt(boolean isParallel) {
-    start(
-        flow ->
-            call(
-                flow,
-                isParallel,
-                _ -> {
-                  workSeconds(3);
-                  return loseAnswer("charge");
-                },
-                StepOptions.undo((_, _) -> refund())));
+    start(flow ->
+        call(
+            flow,
+            isParallel,
+            _ -> {
+              workSeconds(3);
+              return loseAnswer("charge");
+            },
+            StepOptions.undo((_, _) -> refund())));
     order().cancel();
     passSeconds(14);
     assertContains("card", detailIn(Phase.CANCELLED));
@@ -184,20 +179,15 @@ class NothingToUndoTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(strings = {"step", "parallel step", "free undo"})
   void exceptionIsAnOrdinaryFailureAfterASuccessAndInAFreeUndo(String kind) {
-    start(
-        flow -> {
-          if (kind.equals("free undo")) {
-            flow.undo("card", _ -> refund());
-          } else {
-            call(
-                flow,
-                kind.equals("parallel step"),
-                _ -> "paid",
-                StepOptions.undo((_, _) -> refund()));
-          }
-          flow.sleep("stock", Duration.ofSeconds(11));
-          throw new WorkflowFailedException("sold out");
-        });
+    start(flow -> {
+      if (kind.equals("free undo")) {
+        flow.undo("card", _ -> refund());
+      } else {
+        call(flow, kind.equals("parallel step"), _ -> "paid", StepOptions.undo((_, _) -> refund()));
+      }
+      flow.sleep("stock", Duration.ofSeconds(11));
+      throw new WorkflowFailedException("sold out");
+    });
     passSeconds(35);
     assertContains("no such payment", detailIn(Phase.STUCK));
   }

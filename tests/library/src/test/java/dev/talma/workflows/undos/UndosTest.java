@@ -1,6 +1,5 @@
 package dev.talma.workflows.undos;
 
-import dev.talma.workflows.WorkflowTestBase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,6 +20,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflows.WorkflowTestBase;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -102,11 +102,10 @@ class UndosTest extends WorkflowTestBase {
             new Add(-cents),
             Retry.standard()
                 .thenFail()
-                .withUndo(
-                    (_, reply) -> {
-                      effect("undo after " + reply.orElseThrow());
-                      flow.ask("refund", accounts, "ada", new Add(cents));
-                    }));
+                .withUndo((_, reply) -> {
+                  effect("undo after " + reply.orElseThrow());
+                  flow.ask("refund", accounts, "ada", new Add(cents));
+                }));
     return "left " + left;
   }
 
@@ -119,11 +118,10 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-22")
   void undoOfAskThatHasNotBegunDoesNotRun() {
-    start(
-        (_, flow) -> {
-          flow.run("slow", _ -> gate.pass(), noted("slow"));
-          return withdraw(flow, 30);
-        });
+    start((_, flow) -> {
+      flow.run("slow", _ -> gate.pass(), noted("slow"));
+      return withdraw(flow, 30);
+    });
     gate.awaitArrival();
     job().cancel();
     gate.open();
@@ -159,20 +157,19 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-22")
   void undoOfStepThatWasCutOffOrHasFailedGetsNoResult() {
-    start(
-        (input, flow) -> {
-          flow.step("a", String.class, _ -> "room", noted("a"));
-          flow.run(
-              "b",
-              _ -> {
-                if (input.equals("fail")) {
-                  throw new IOException("no answer");
-                }
-                gate.pass();
-              },
-              Retry.upTo(1).thenFail().withUndo((_, done) -> effect("undo b " + done)));
-          return input;
-        });
+    start((input, flow) -> {
+      flow.step("a", String.class, _ -> "room", noted("a"));
+      flow.run(
+          "b",
+          _ -> {
+            if (input.equals("fail")) {
+              throw new IOException("no answer");
+            }
+            gate.pass();
+          },
+          Retry.upTo(1).thenFail().withUndo((_, done) -> effect("undo b " + done)));
+      return input;
+    });
     gate.awaitArrival();
     job().cancel();
     crashAndRestart();
@@ -188,29 +185,27 @@ class UndosTest extends WorkflowTestBase {
   @Tag("WF-22")
   void undoOfTransactionRunsOnceAndOnlyAfterItsCommit() throws SQLException {
     type = TestWorkflows.crashing(type);
-    start(
-        (_, flow) -> {
-          for (String change : List.of("items - 1", "no_column")) {
-            flow.transaction(
-                "take",
-                Integer.class,
-                shop,
-                connection -> sql(connection, "update stock set items = " + change),
-                Retry.upTo(1)
-                    .thenFail()
-                    .withUndo(
-                        (_, left) ->
-                            effect(
-                                left.orElseThrow()
-                                    + " to "
-                                    + flow.transaction(
-                                        "put back",
-                                        Integer.class,
-                                        shop,
-                                        it -> sql(it, "update stock set items = items + 1")))));
-          }
-          return "taken";
-        });
+    start((_, flow) -> {
+      for (String change : List.of("items - 1", "no_column")) {
+        flow.transaction(
+            "take",
+            Integer.class,
+            shop,
+            connection -> sql(connection, "update stock set items = " + change),
+            Retry.upTo(1)
+                .thenFail()
+                .withUndo((_, left) ->
+                    effect(
+                        left.orElseThrow()
+                            + " to "
+                            + flow.transaction(
+                                "put back",
+                                Integer.class,
+                                shop,
+                                it -> sql(it, "update stock set items = items + 1")))));
+      }
+      return "taken";
+    });
     await(Phase.FAILED, "no_column");
     assertEquals(Set.of("9 to 10"), Set.copyOf(effects));
     try (Connection connection = shop.getConnection()) {
@@ -221,11 +216,10 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-22")
   void registeredUndoOfOpenWorkflowCanBeTied() {
-    start(
-        (_, flow) -> {
-          flow.undo("a", _ -> effect("old undo"));
-          return step(flow, "a") + flow.receive(Note.class);
-        });
+    start((_, flow) -> {
+      flow.undo("a", _ -> effect("old undo"));
+      return step(flow, "a") + flow.receive(Note.class);
+    });
     await(Phase.WAITING, "Note");
     code =
         (_, flow) -> flow.step("a", String.class, _ -> "", noted("a")) + flow.receive(Note.class);
@@ -246,19 +240,18 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-22")
   void refusedAskOfUndoSucceedsWhenItsCauseIsRepaired() {
-    start(
-        (_, flow) -> {
-          flow.undo(
-              "loan",
-              _ -> {
-                flow.ask("fee", accounts, "ada", new Add(-1));
-                flow.ask("take back", accounts, "ada", new Add(-150));
-                if (effect("taken") != null && effects.size() == 1) {
-                  throw new IOException("after the ask");
-                }
-              });
-          throw new WorkflowFailedException("no security");
-        });
+    start((_, flow) -> {
+      flow.undo(
+          "loan",
+          _ -> {
+            flow.ask("fee", accounts, "ada", new Add(-1));
+            flow.ask("take back", accounts, "ada", new Add(-150));
+            if (effect("taken") != null && effects.size() == 1) {
+              throw new IOException("after the ask");
+            }
+          });
+      throw new WorkflowFailedException("no security");
+    });
     WorkflowStatus stuck = await(Phase.STUCK, "too little money");
     crashAndRestart();
     assertEquals(399, system().actor(accounts, "ada").ask(new Add(300)));
@@ -271,13 +264,12 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-17")
   void undoThatRepeatsTheNameOfCallIsStuck() {
-    start(
-        (_, flow) -> {
-          flow.undo(
-              "all",
-              _ -> List.of(1, 2).forEach(it -> flow.ask("refund", accounts, "ada", new Add(it))));
-          throw new WorkflowFailedException("sold out");
-        });
+    start((_, flow) -> {
+      flow.undo(
+          "all",
+          _ -> List.of(1, 2).forEach(it -> flow.ask("refund", accounts, "ada", new Add(it))));
+      throw new WorkflowFailedException("sold out");
+    });
     await(Phase.STUCK, "Give each call in an undo its own name");
     assertEquals(101, balance());
   }
@@ -285,11 +277,10 @@ class UndosTest extends WorkflowTestBase {
   @Test
   @Tag("WF-17")
   void stepInsideUndoIsStuck() {
-    start(
-        (_, flow) -> {
-          flow.undo("a", _ -> step(flow, "inner"));
-          throw new WorkflowFailedException("sold out");
-        });
+    start((_, flow) -> {
+      flow.undo("a", _ -> step(flow, "inner"));
+      throw new WorkflowFailedException("sold out");
+    });
     await(Phase.STUCK, "An undo can only call ask and transaction");
   }
 
@@ -299,18 +290,17 @@ class UndosTest extends WorkflowTestBase {
   @Tag("WF-10")
   void undoThatFailsForGoodIsStuckAndOnlyItIsSkipped() {
     try (var log = new LoggedErrors()) {
-      start(
-          (_, flow) -> {
-            flow.undo("pay", _ -> effect("refund"));
-            for (int room = 0; room < 2; room++) {
-              flow.undo(
-                  "hotel",
-                  _ -> {
-                    throw new WorkflowFailedException(effect("refused"));
-                  });
-            }
-            throw new WorkflowFailedException("no flight");
-          });
+      start((_, flow) -> {
+        flow.undo("pay", _ -> effect("refund"));
+        for (int room = 0; room < 2; room++) {
+          flow.undo(
+              "hotel",
+              _ -> {
+                throw new WorkflowFailedException(effect("refused"));
+              });
+        }
+        throw new WorkflowFailedException("no flight");
+      });
       await(Phase.STUCK, "the undo \"hotel\" keeps failing: refused");
       assertContains("job:1 is stuck at the undo \"hotel\"", log.messages());
     }
@@ -388,16 +378,15 @@ class UndosTest extends WorkflowTestBase {
   @Tag("WF-23")
   void pivotCanBeAddedToOpenWorkflowsAndKeepsLaterUndos() {
     AtomicBoolean hasPivot = new AtomicBoolean();
-    start(
-        (_, flow) -> {
-          flow.undo("early", _ -> effect("undo early"));
-          if (hasPivot.get()) {
-            flow.pivot("shipped");
-          }
-          flow.undo("late", _ -> effect("undo late"));
-          flow.sleep("deploy", Duration.ofDays(1));
-          throw new WorkflowFailedException("unknown customer");
-        });
+    start((_, flow) -> {
+      flow.undo("early", _ -> effect("undo early"));
+      if (hasPivot.get()) {
+        flow.pivot("shipped");
+      }
+      flow.undo("late", _ -> effect("undo late"));
+      flow.sleep("deploy", Duration.ofDays(1));
+      throw new WorkflowFailedException("unknown customer");
+    });
     WorkflowStatus wait = await(Phase.WAITING, "deploy");
     hasPivot.set(true);
     pass(wait);

@@ -49,13 +49,12 @@ public final class Schedule {
   /// Makes the calling thread the carrier. Only this thread may call [#run].
   public static void takeControl() {
     JdkSeam.install(SCHEDULER);
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, thrown) -> {
-          if (JdkSeam.isControlled()) {
-            fail("an uncaught exception on " + thread.getName(), thrown);
-          }
-          thrown.printStackTrace();
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
+      if (JdkSeam.isControlled()) {
+        fail("an uncaught exception on " + thread.getName(), thrown);
+      }
+      thrown.printStackTrace();
+    });
   }
 
   public static Points points() {

@@ -117,25 +117,24 @@ public final class AskScenarios {
   }
 
   private static Actor<Msg> replying(Reply reply, ActorRef<Msg> assistant, Queue<Integer> replied) {
-    return actor(
-        (message, ctx) -> {
-          Get get = (Get) message;
-          switch (reply) {
-            case DIRECT -> {
-              ctx.reply(get, get.id());
-              replied.add(get.id());
-            }
-            case FORWARDED -> {
-              ctx.forward(get, assistant);
-              replied.add(get.id());
-            }
-            case DEFERRED -> {
-              ReplyTo<Integer> asker = ctx.deferReply(get);
-              assistant.send(new Do(_ -> asker.reply(get.id())));
-            }
-            case NEVER -> {}
-          }
-        });
+    return actor((message, ctx) -> {
+      Get get = (Get) message;
+      switch (reply) {
+        case DIRECT -> {
+          ctx.reply(get, get.id());
+          replied.add(get.id());
+        }
+        case FORWARDED -> {
+          ctx.forward(get, assistant);
+          replied.add(get.id());
+        }
+        case DEFERRED -> {
+          ReplyTo<Integer> asker = ctx.deferReply(get);
+          assistant.send(new Do(_ -> asker.reply(get.id())));
+        }
+        case NEVER -> {}
+      }
+    });
   }
 
   private static void startAsk(
@@ -150,32 +149,29 @@ public final class AskScenarios {
     switch (maybe("blocking") ? Form.BLOCKING : choose(Form.values())) {
       case BLOCKING -> race.forkAnywhere(() -> onOutcome.accept(outcomeOf(target, id, timeout)));
       case FUTURE ->
-          race.forkAnywhere(
-              () -> {
-                var _ =
-                    target
-                        .askAsync(request, timeout)
-                        .whenComplete((value, e) -> onOutcome.accept(e == null ? value : e));
-              });
+          race.forkAnywhere(() -> {
+            var _ =
+                target
+                    .askAsync(request, timeout)
+                    .whenComplete((value, e) -> onOutcome.accept(e == null ? value : e));
+          });
       case CANCELLED_FUTURE ->
-          race.fork(
-              () -> {
-                var future = target.askAsync(request, timeout);
-                jitter();
-                future.cancel(true);
-                onGivenUp.run();
-              });
+          race.fork(() -> {
+            var future = target.askAsync(request, timeout);
+            jitter();
+            future.cancel(true);
+            onGivenUp.run();
+          });
       case INTERRUPTED -> {
-        race.fork(
-            () -> {
-              Object outcome = outcomeOf(target, id, timeout);
-              if (outcome instanceof AskInterruptedException) {
-                check(Thread.interrupted(), "the interrupt flag is lost");
-                onGivenUp.run();
-              } else {
-                onOutcome.accept(outcome);
-              }
-            });
+        race.fork(() -> {
+          Object outcome = outcomeOf(target, id, timeout);
+          if (outcome instanceof AskInterruptedException) {
+            check(Thread.interrupted(), "the interrupt flag is lost");
+            onGivenUp.run();
+          } else {
+            onOutcome.accept(outcome);
+          }
+        });
         jitter();
         race.interruptLastThread();
       }
@@ -196,19 +192,17 @@ public final class AskScenarios {
       var target =
           race.system.spawn(
               maybeBounded(
-                  actor(
-                      (message, ctx) -> {
-                        jitter();
-                        ECHO.handle(message, ctx);
-                      }),
+                  actor((message, ctx) -> {
+                    jitter();
+                    ECHO.handle(message, ctx);
+                  }),
                   1));
       for (int client = choose(1, 2); client > 0; client--) {
-        race.forkAnywhere(
-            () -> {
-              for (int id = 0; id < 4; id++) {
-                check(target.ask(new Get(id)) == id, "a wrong reply");
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int id = 0; id < 4; id++) {
+            check(target.ask(new Get(id)) == id, "a wrong reply");
+          }
+        });
       }
       race.join();
     }
@@ -270,11 +264,10 @@ public final class AskScenarios {
       var first = race.system.spawn(echo());
       var second =
           race.system.spawn(
-              actor(
-                  (message, ctx) -> {
-                    ECHO.handle(message, ctx);
-                    outcomes.add(outcomeOf(first, 0, LONG));
-                  }));
+              actor((message, ctx) -> {
+                ECHO.handle(message, ctx);
+                outcomes.add(outcomeOf(first, 0, LONG));
+              }));
       maybeAwaitQuiet();
       first.send(new Do(_ -> outcomes.add(outcomeOf(second, 0, LONG))));
       await(() -> outcomes.size() == 2);

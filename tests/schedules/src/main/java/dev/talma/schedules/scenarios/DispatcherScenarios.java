@@ -70,11 +70,10 @@ public final class DispatcherScenarios {
         race.system.spawn(handler(block)).send(new Num(0, 0));
       }
       for (int i = 0; i < 2; i++) {
-        race.fork(
-            () -> {
-              jitter();
-              ring.get(Schedule.pick(4)).send(new Num(0, length));
-            });
+        race.fork(() -> {
+          jitter();
+          ring.get(Schedule.pick(4)).send(new Num(0, length));
+        });
       }
       race.join();
       int expected = 2 * length + 2 + blockers;
@@ -93,14 +92,13 @@ public final class DispatcherScenarios {
       for (int client = choose(1, 2); client > 0; client--) {
         var handled = new Semaphore(0);
         var target = race.system.spawn(handler((_, _) -> handled.release()));
-        race.fork(
-            () -> {
-              for (int n = 0; n < 6; n++) {
-                target.send(new Note(n));
-                handled.acquire();
-                jitter();
-              }
-            });
+        race.fork(() -> {
+          for (int n = 0; n < 6; n++) {
+            target.send(new Note(n));
+            handled.acquire();
+            jitter();
+          }
+        });
       }
       race.join();
     }
@@ -115,11 +113,10 @@ public final class DispatcherScenarios {
       var receiver = race.system.spawn(handler((_, _) -> handled.release()));
       var sender =
           race.system.spawn(
-              handler(
-                  (message, _) -> {
-                    gate.acquire();
-                    receiver.send(message);
-                  }));
+              handler((message, _) -> {
+                gate.acquire();
+                receiver.send(message);
+              }));
       Schedule.awaitQuiet();
       sender.send(new Note(0));
       Thread.sleep(Duration.ofNanos(1_900_000L + Schedule.pick(100_000) + Schedule.pick(100_000)));
@@ -137,15 +134,13 @@ public final class DispatcherScenarios {
     try (var race = new Race()) {
       var bystander =
           race.system.spawn(
-              handler(
-                  (_, _) -> {
-                    for (int i = 0; i < 3; i++) {
-                      LockSupport.parkNanos(1_000);
-                      check(
-                          !Thread.interrupted(),
-                          "the interrupt of another actor has reached this one");
-                    }
-                  }));
+              handler((_, _) -> {
+                for (int i = 0; i < 3; i++) {
+                  LockSupport.parkNanos(1_000);
+                  check(
+                      !Thread.interrupted(), "the interrupt of another actor has reached this one");
+                }
+              }));
       boolean interruptsItself = choose(false, false, false, true);
       Body pass =
           (message, _) -> {
@@ -180,13 +175,12 @@ public final class DispatcherScenarios {
             }
           };
       race.forkSenders(race.system.spawn(maybeBounded(loop, 1)));
-      race.fork(
-          () -> {
-            for (int i = 0; i < 2; i++) {
-              jitter();
-              thread.join().interrupt();
-            }
-          });
+      race.fork(() -> {
+        for (int i = 0; i < 2; i++) {
+          jitter();
+          thread.join().interrupt();
+        }
+      });
       race.join();
       await(() -> seen.size() == 6);
       checkOrder(seen, true);
@@ -241,14 +235,13 @@ public final class DispatcherScenarios {
               done.release();
             };
         var first = race.system.spawn(handler(wakeAndWait));
-        race.fork(
-            () -> {
-              for (int n = 0; n < 3; n++) {
-                first.send(new Note(n));
-                done.acquire();
-                jitter();
-              }
-            });
+        race.fork(() -> {
+          for (int n = 0; n < 3; n++) {
+            first.send(new Note(n));
+            done.acquire();
+            jitter();
+          }
+        });
       }
       race.join();
     }

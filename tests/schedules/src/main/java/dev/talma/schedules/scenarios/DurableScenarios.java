@@ -52,21 +52,20 @@ public final class DurableScenarios {
     try (var race = raceOn(store, type)) {
       var account = race.system.actor(type, "a");
       for (List<Integer> amounts : List.of(AMOUNTS.subList(0, 2), AMOUNTS.subList(2, 4))) {
-        race.fork(
-            () -> {
-              for (int amount : amounts) {
-                pauseAround(idle);
-                int expected = confirmed.get() | amount;
-                try {
-                  int balance =
-                      hasIds ? addOnce(account, amount) : account.ask(new Account.Add(amount));
-                  check((balance & expected) == expected, "a reply is stale", balance, expected);
-                  confirmed.accumulateAndGet(balance, (a, b) -> a | b);
-                } catch (AskException e) {
-                  check(closes || !ending.isOrderly(), "an ask has failed", e);
-                }
-              }
-            });
+        race.fork(() -> {
+          for (int amount : amounts) {
+            pauseAround(idle);
+            int expected = confirmed.get() | amount;
+            try {
+              int balance =
+                  hasIds ? addOnce(account, amount) : account.ask(new Account.Add(amount));
+              check((balance & expected) == expected, "a reply is stale", balance, expected);
+              confirmed.accumulateAndGet(balance, (a, b) -> a | b);
+            } catch (AskException e) {
+              check(closes || !ending.isOrderly(), "an ask has failed", e);
+            }
+          }
+        });
       }
       jitter();
       Accounts.end(account, ending);
@@ -100,19 +99,17 @@ public final class DurableScenarios {
       Schedule.allowIdleTime(Duration.ofSeconds(lends ? 40 : ending.isOrderly() ? 2 : 15));
       var from = race.system.actor(type, "a");
       var to = race.system.actor(type, "b");
-      race.fork(
-          () -> {
-            for (int amount : AMOUNTS) {
-              from.send(withdrawal(lends, amount));
-              jitter();
-            }
-          });
-      race.fork(
-          () -> {
-            jitter();
-            jitter();
-            Accounts.end(endsSender ? from : to, ending);
-          });
+      race.fork(() -> {
+        for (int amount : AMOUNTS) {
+          from.send(withdrawal(lends, amount));
+          jitter();
+        }
+      });
+      race.fork(() -> {
+        jitter();
+        jitter();
+        Accounts.end(endsSender ? from : to, ending);
+      });
       race.join();
       boolean mayLoseOrders = endsSender && !ending.isOrderly();
       awaitBalances(
@@ -176,19 +173,17 @@ public final class DurableScenarios {
     try (var race = raceOn(store, type)) {
       var from = race.system.actor(type, "a");
       var to = race.system.actor(type, "b");
-      race.fork(
-          () -> {
-            for (int amount : List.of(0x100, 0x1000)) {
-              addUntilConfirmed(from, amount);
-              from.send(new Account.Transfer(amount >> 8));
-            }
-          });
-      race.fork(
-          () -> {
-            jitter();
-            jitter();
-            Accounts.end(from, ending);
-          });
+      race.fork(() -> {
+        for (int amount : List.of(0x100, 0x1000)) {
+          addUntilConfirmed(from, amount);
+          from.send(new Account.Transfer(amount >> 8));
+        }
+      });
+      race.fork(() -> {
+        jitter();
+        jitter();
+        Accounts.end(from, ending);
+      });
       jitter();
       switch (choose(Fault.values())) {
         case LOST_ANSWER -> store.loseNextAnswer();
@@ -246,13 +241,12 @@ public final class DurableScenarios {
   private static void awaitBalances(
       ActorRef<Account> from, ActorRef<Account> to, BiPredicate<Integer, Integer> areFinal)
       throws InterruptedException {
-    await(
-        () -> {
-          try {
-            return areFinal.test(balanceOf(from), balanceOf(to));
-          } catch (AskException _) {
-            return false; // the ask has met the end of the actor, or the fault of the store
-          }
-        });
+    await(() -> {
+      try {
+        return areFinal.test(balanceOf(from), balanceOf(to));
+      } catch (AskException _) {
+        return false; // the ask has met the end of the actor, or the fault of the store
+      }
+    });
   }
 }

@@ -113,17 +113,15 @@ public final class EndScenarios {
       Actor<Msg> code = actor(_ -> runs.incrementAndGet(), crash).supervised(Restart.upTo(2));
       var target = race.system.spawn(maybeBounded(code, 1));
       for (int first : List.of(0, 2)) {
-        race.forkAnywhere(
-            () -> {
-              for (int id = first; id < first + 2; id++) {
-                Object outcome = outcomeOf(target, id, LONG);
-                check(
-                    outcome instanceof TargetStoppedException
-                        || outcome instanceof NoProcessException,
-                    "a wrong outcome",
-                    outcome);
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int id = first; id < first + 2; id++) {
+            Object outcome = outcomeOf(target, id, LONG);
+            check(
+                outcome instanceof TargetStoppedException || outcome instanceof NoProcessException,
+                "a wrong outcome",
+                outcome);
+          }
+        });
       }
       race.join();
       awaitEnd(target);
@@ -147,12 +145,11 @@ public final class EndScenarios {
       maybeAwaitQuiet();
       race.forkEnd(target, rival);
       for (int i = 0; i < 2; i++) {
-        race.fork(
-            () -> {
-              jitter();
-              reasons.add(target.onExit().join());
-              check(!target.isAlive() && race.system.find("/target").isEmpty(), "onExit is early");
-            });
+        race.fork(() -> {
+          jitter();
+          reasons.add(target.onExit().join());
+          check(!target.isAlive() && race.system.find("/target").isEmpty(), "onExit is early");
+        });
       }
       jitter();
       target.stop(first);
@@ -212,18 +209,17 @@ public final class EndScenarios {
       var holder = race.system.spawn("a", code);
       race.forkEnd(holder, Ending.any());
       for (boolean waits : List.of(true, false)) {
-        race.forkAnywhere(
-            () -> {
-              jitter();
-              if (waits) {
-                awaitEnd(holder);
-              }
-              try {
-                winners.add(race.system.spawn("a", code));
-              } catch (NameTakenException _) {
-                // The final check shows that one client has won.
-              }
-            });
+        race.forkAnywhere(() -> {
+          jitter();
+          if (waits) {
+            awaitEnd(holder);
+          }
+          try {
+            winners.add(race.system.spawn("a", code));
+          } catch (NameTakenException _) {
+            // The final check shows that one client has won.
+          }
+        });
       }
       race.join();
       check(winners.size() == 1, "not one successor", winners);

@@ -40,24 +40,22 @@ public final class InterruptScenarios {
       var target = race.system.spawn("target", actor(body).supervised(RESTART));
       var other = race.system.spawn(actor(body).supervised(RESTART));
       LiveActor live = LiveActor.find(race.system, "/target").orElseThrow();
-      race.fork(
-          () -> {
-            for (int n = 0; n < 3; n++) {
-              target.send(new Num(0, n));
-              other.send(new Num(1, n));
-            }
-          });
-      race.fork(
-          () -> {
-            for (int look = 0; look < 20 && chosen.isEmpty(); look++) {
-              Handled handled = live.handling().orElse(null);
-              if (handled == null) {
-                Thread.yield();
-              } else if (live.interrupt(handled.delivery())) {
-                chosen.add(handled.message());
-              }
-            }
-          });
+      race.fork(() -> {
+        for (int n = 0; n < 3; n++) {
+          target.send(new Num(0, n));
+          other.send(new Num(1, n));
+        }
+      });
+      race.fork(() -> {
+        for (int look = 0; look < 20 && chosen.isEmpty(); look++) {
+          Handled handled = live.handling().orElse(null);
+          if (handled == null) {
+            Thread.yield();
+          } else if (live.interrupt(handled.delivery())) {
+            chosen.add(handled.message());
+          }
+        }
+      });
       race.join();
       await(() -> seen.size() == 6);
       Checks.settle();

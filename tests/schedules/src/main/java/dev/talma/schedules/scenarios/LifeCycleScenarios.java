@@ -82,16 +82,15 @@ public final class LifeCycleScenarios {
           race.system.spawn(maybeBounded(actor(init, recording(seen)).supervised(RESTART), 2));
       maybeAwaitQuiet();
       for (int sender : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 3; n++) {
-                target.send(new Num(sender, n));
-                if (n == sender) {
-                  target.send(new Crash());
-                }
-                jitter();
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 3; n++) {
+            target.send(new Num(sender, n));
+            if (n == sender) {
+              target.send(new Crash());
+            }
+            jitter();
+          }
+        });
       }
       race.forkEnd(target, ending);
       race.join();
@@ -333,18 +332,16 @@ public final class LifeCycleScenarios {
       } else {
         await(target::isEnding);
       }
-      race.fork(
-          () -> {
-            jitter();
-            gate.release();
-          });
-      race.fork(
-          () -> {
-            for (int n = 1; n < 3; n++) {
-              jitter();
-              target.send(new Num(0, n));
-            }
-          });
+      race.fork(() -> {
+        jitter();
+        gate.release();
+      });
+      race.fork(() -> {
+        for (int n = 1; n < 3; n++) {
+          jitter();
+          target.send(new Num(0, n));
+        }
+      });
       race.join();
       await(() -> !notices.isEmpty() && ask.isDone());
       settle();
@@ -374,19 +371,17 @@ public final class LifeCycleScenarios {
       race.forkAnywhere(() -> outcomeOf(named, 0, LONG));
       race.forkEnd(named, Ending.any());
       race.forkEnd(spawned, Ending.any());
-      race.forkAnywhere(
-          () -> {
-            Cancellable history = race.system.recordHistory();
-            for (int i = 0; i < 2; i++) {
-              jitter();
-              var _ = race.system.snapshot();
-              check(race.system.runningNames(type, "", 10).size() <= 1, "a name runs twice");
-              check(
-                  spawned.isAlive() || spawned.exitReason().isPresent(), "the exit reason is late");
-              check(spawned.isAlive() || spawned.isEnding(), "isEnding() is late");
-            }
-            history.cancel();
-          });
+      race.forkAnywhere(() -> {
+        Cancellable history = race.system.recordHistory();
+        for (int i = 0; i < 2; i++) {
+          jitter();
+          var _ = race.system.snapshot();
+          check(race.system.runningNames(type, "", 10).size() <= 1, "a name runs twice");
+          check(spawned.isAlive() || spawned.exitReason().isPresent(), "the exit reason is late");
+          check(spawned.isAlive() || spawned.isEnding(), "isEnding() is late");
+        }
+        history.cancel();
+      });
       race.join();
     }
   }

@@ -92,12 +92,11 @@ public final class MailboxScenarios {
       for (int sender : List.of(0, 1)) {
         race.forkAnywhere(() -> sendUnlessRejected(target, sender, accepted));
       }
-      race.forkAnywhere(
-          () -> {
-            jitter();
-            acceptedBeforeEnd.set(accepted.get());
-            ending.applyTo(target);
-          });
+      race.forkAnywhere(() -> {
+        jitter();
+        acceptedBeforeEnd.set(accepted.get());
+        ending.applyTo(target);
+      });
       race.join();
       awaitEnd(target);
       Schedule.awaitQuiet();
@@ -153,12 +152,11 @@ public final class MailboxScenarios {
       var target = race.system.spawn(actor(slow).bounded(capacity, Overflow.BLOCK));
       race.forkSenders(target);
       intrude(race, target, ending);
-      race.fork(
-          () -> {
-            jitter();
-            // The count is not atomic, so it may have a message twice.
-            check(target.waiting() >= 0, "the count of waiting messages is negative");
-          });
+      race.fork(() -> {
+        jitter();
+        // The count is not atomic, so it may have a message twice.
+        check(target.waiting() >= 0, "the count of waiting messages is negative");
+      });
       race.forkEnd(target, ending);
       race.join();
       await(() -> ending == NONE ? seen.size() == 6 : !target.isAlive());
@@ -170,23 +168,21 @@ public final class MailboxScenarios {
     switch (choose(Intruder.values())) {
       case SHORT_ASK -> race.forkAnywhere(() -> outcomeOf(target, 0, moment()));
       case LONG_ASK ->
-          race.forkAnywhere(
-              () -> {
-                Object outcome = outcomeOf(target, 0, LONG);
-                check(ending != NONE || outcome.equals(0), "an ask has failed", outcome);
-              });
+          race.forkAnywhere(() -> {
+            Object outcome = outcomeOf(target, 0, LONG);
+            check(ending != NONE || outcome.equals(0), "an ask has failed", outcome);
+          });
       case FUTURE ->
           race.fork(() -> target.askAsync(new Get(0), moment()).handle((_, _) -> 0).join());
       case TRY_SEND -> race.forkAnywhere(() -> target.trySend(new Note(0)));
       case INTERRUPTED_SENDER -> {
-        race.fork(
-            () -> {
-              try {
-                target.send(new Note(0));
-              } catch (SendInterruptedException _) {
-                // The interrupt has come while the mailbox was full.
-              }
-            });
+        race.fork(() -> {
+          try {
+            target.send(new Note(0));
+          } catch (SendInterruptedException _) {
+            // The interrupt has come while the mailbox was full.
+          }
+        });
         jitter();
         race.interruptLastThread();
       }
@@ -218,14 +214,13 @@ public final class MailboxScenarios {
               .bounded(capacity, choose(Overflow.BLOCK, Overflow.REJECT, Overflow.DROP_NEWEST));
       var target = race.system.spawn(code);
       for (int sender : List.of(0, 1, 2)) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 2; n++) {
-                while (!target.trySend(new Num(sender, n))) {
-                  Thread.sleep(moment());
-                }
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 2; n++) {
+            while (!target.trySend(new Num(sender, n))) {
+              Thread.sleep(moment());
+            }
+          }
+        });
       }
       race.join();
       await(() -> seen.size() == 6);
@@ -352,19 +347,17 @@ public final class MailboxScenarios {
         }
       }
       Thread.sleep(Duration.ofSeconds(1).plusNanos(900_000)); // until just before the sweep
-      race.fork(
-          () -> {
-            jitter();
-            jitter();
-            gate.release();
-          });
-      race.fork(
-          () -> {
-            for (int n = 0; n < 2; n++) {
-              jitter();
-              target.send(new Num(1, n));
-            }
-          });
+      race.fork(() -> {
+        jitter();
+        jitter();
+        gate.release();
+      });
+      race.fork(() -> {
+        for (int n = 0; n < 2; n++) {
+          jitter();
+          target.send(new Num(1, n));
+        }
+      });
       race.forkEnd(target, ending);
       race.join();
       settle();

@@ -58,12 +58,11 @@ public final class MoveScenarios {
           };
       ActorRef<Msg> room = gateway.start(typeOf(actor(body)), "lobby", Optional.empty());
       room.send(
-          new Do(
-              ctx -> {
-                ctx.monitor(member, Note::new);
-                member.stop();
-                mayFinish.await();
-              }));
+          new Do(ctx -> {
+            ctx.monitor(member, Note::new);
+            member.stop();
+            mayFinish.await();
+          }));
       room.send(new Num(0, 0));
       awaitEnd(member);
       Schedule.awaitQuiet(); // the Down is in the mailbox, behind the number

@@ -63,16 +63,15 @@ public final class NameScenarios {
       var type = typeOf(code);
       boolean isNamed = maybe("named");
       for (int sender : List.of(0, 1, 2)) {
-        race.forkAnywhere(
-            () -> {
-              try {
-                var ref = isNamed ? race.system.actor(type, "a") : race.system.spawn("a", code);
-                refs.add(ref);
-                ref.send(new Num(sender, 0));
-              } catch (NameTakenException e) {
-                check(!isNamed, "system.actor has thrown", e);
-              }
-            });
+        race.forkAnywhere(() -> {
+          try {
+            var ref = isNamed ? race.system.actor(type, "a") : race.system.spawn("a", code);
+            refs.add(ref);
+            ref.send(new Num(sender, 0));
+          } catch (NameTakenException e) {
+            check(!isNamed, "system.actor has thrown", e);
+          }
+        });
       }
       race.join();
       await(() -> seen.size() == refs.size());
@@ -107,24 +106,21 @@ public final class NameScenarios {
       var ref = race.system.actor(type, "a");
       maybeAwaitQuiet();
       for (int sender : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 3; n++) {
-                pauseAround(idle);
-                (Schedule.pick(2) == 0 ? ref : race.system.actor(type, "a"))
-                    .send(new Num(sender, n));
-              }
-              Object outcome = outcomeOf(ref, sender, LONG);
-              check(outcome.equals(sender) || !isOrderly, "an ask has failed", outcome);
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 3; n++) {
+            pauseAround(idle);
+            (Schedule.pick(2) == 0 ? ref : race.system.actor(type, "a")).send(new Num(sender, n));
+          }
+          Object outcome = outcomeOf(ref, sender, LONG);
+          check(outcome.equals(sender) || !isOrderly, "an ask has failed", outcome);
+        });
       }
-      race.fork(
-          () -> {
-            for (int i = 0; i < 2; i++) {
-              jitter();
-              ending.applyTo(ref);
-            }
-          });
+      race.fork(() -> {
+        for (int i = 0; i < 2; i++) {
+          jitter();
+          ending.applyTo(ref);
+        }
+      });
       race.join();
       await(() -> seen.size() + dead.size() >= 6);
       checkOrder(seen, isOrderly);
@@ -158,24 +154,22 @@ public final class NameScenarios {
       var ref = race.system.actor(typeOf(actor(body)), "a");
       maybeAwaitQuiet();
       if (maybe("other sender")) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 3; n++) {
-                jitter();
-                ref.send(new Num(0, n));
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 3; n++) {
+            jitter();
+            ref.send(new Num(0, n));
+          }
+        });
       }
-      race.forkAnywhere(
-          () -> {
-            if (ending == CRASH) {
-              outcomeOf(ref, -1, LONG);
-            } else {
-              ending.applyTo(ref);
-              awaitEnd(ref);
-            }
-            check(ref.ask(new Get(1)) == 1, "a wrong reply");
-          });
+      race.forkAnywhere(() -> {
+        if (ending == CRASH) {
+          outcomeOf(ref, -1, LONG);
+        } else {
+          ending.applyTo(ref);
+          awaitEnd(ref);
+        }
+        check(ref.ask(new Get(1)) == 1, "a wrong reply");
+      });
       race.join();
     }
   }
@@ -194,19 +188,17 @@ public final class NameScenarios {
             }
           };
       var ref = race.system.actor(typeOf(actor(shortLived).bounded(1, Overflow.BLOCK)), "a");
-      race.fork(
-          () -> {
-            for (int n = 0; n < 4; n++) {
-              ref.send(new Num(0, n));
-            }
-          });
+      race.fork(() -> {
+        for (int n = 0; n < 4; n++) {
+          ref.send(new Num(0, n));
+        }
+      });
       for (int id : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 2; n++) {
-                check(ref.ask(new Get(id)) == id, "a wrong reply");
-              }
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 2; n++) {
+            check(ref.ask(new Get(id)) == id, "a wrong reply");
+          }
+        });
       }
       race.join();
     }
@@ -230,18 +222,16 @@ public final class NameScenarios {
       Duration idle = moment();
       var type = typeOf(actor(init, recording(seen)).supervised(RESTART)).withIdleTimeout(idle);
       var ref = race.system.actor(type, "a");
-      race.forkAnywhere(
-          () -> {
-            for (int n = 0; n < 3; n++) {
-              pauseAround(idle);
-              ref.send(new Num(0, n));
-            }
-          });
-      race.forkAnywhere(
-          () -> {
-            pauseAround(idle);
-            outcomeOf(ref, 0, moment());
-          });
+      race.forkAnywhere(() -> {
+        for (int n = 0; n < 3; n++) {
+          pauseAround(idle);
+          ref.send(new Num(0, n));
+        }
+      });
+      race.forkAnywhere(() -> {
+        pauseAround(idle);
+        outcomeOf(ref, 0, moment());
+      });
       race.join();
       await(() -> seen.size() + dead.size() == 3);
       checkOrder(seen, false);
@@ -264,11 +254,10 @@ public final class NameScenarios {
           maybeBounded(actor(crash, ECHO), 2).supervised(Restart.always().backoff(backoff));
       var type = typeOf(code).withIdleTimeout(Duration.ofMillis(choose(1, 1_500)));
       for (int id : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              jitter();
-              outcomeOf(race.system.actor(type, "a"), id, moment());
-            });
+        race.forkAnywhere(() -> {
+          jitter();
+          outcomeOf(race.system.actor(type, "a"), id, moment());
+        });
       }
       race.join();
       await(() -> race.system.runningNames(type, "", 1).isEmpty());
@@ -283,18 +272,16 @@ public final class NameScenarios {
     var type = typeOf(actor(_ -> running.incrementAndGet(), ECHO)).withAlwaysRunning("a");
     try (var race = new Race(settings -> settings.withTypes(type))) {
       Schedule.allowIdleTime(Duration.ofSeconds(12));
-      race.forkAnywhere(
-          () -> {
-            jitter();
-            outcomeOf(race.system.actor(type, "a"), 0, LONG);
-          });
+      race.forkAnywhere(() -> {
+        jitter();
+        outcomeOf(race.system.actor(type, "a"), 0, LONG);
+      });
       await(() -> running.get() == 1);
       race.fork(() -> ending.applyTo(race.system.actor(type, "a")));
-      race.forkAnywhere(
-          () -> {
-            jitter();
-            race.system.runningNames(type, "", 1);
-          });
+      race.forkAnywhere(() -> {
+        jitter();
+        race.system.runningNames(type, "", 1);
+      });
       race.join();
       await(() -> running.get() >= 2);
       settle();
@@ -325,15 +312,14 @@ public final class NameScenarios {
           };
       var type = HiddenOptions.get().withTrialMoves(Accounts.typeWith(count));
       for (int sender : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              for (int n = 0; n < 3; n++) {
-                race.system.actor(type, "a").send(new Account.Numbered(sender, n));
-                jitter();
-              }
-              int state = race.system.actor(type, "a").ask(new Account.Add(0));
-              check(digit(state, sender) == 3, "an ask has overtaken a message", state);
-            });
+        race.forkAnywhere(() -> {
+          for (int n = 0; n < 3; n++) {
+            race.system.actor(type, "a").send(new Account.Numbered(sender, n));
+            jitter();
+          }
+          int state = race.system.actor(type, "a").ask(new Account.Add(0));
+          check(digit(state, sender) == 3, "an ask has overtaken a message", state);
+        });
       }
       race.join();
     }

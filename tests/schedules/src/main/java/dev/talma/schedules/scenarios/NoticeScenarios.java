@@ -67,16 +67,14 @@ public final class NoticeScenarios {
       maybeAwaitQuiet();
       List<Runnable> finalChecks =
           Stream.generate(() -> startWatcher(race.system, target)).limit(choose(2, 3)).toList();
-      race.forkAnywhere(
-          () -> {
-            jitter();
-            ending.applyTo(target);
-          });
-      race.fork(
-          () -> {
-            awaitEnd(target);
-            check(!target.isAlive(), "an ended actor is alive");
-          });
+      race.forkAnywhere(() -> {
+        jitter();
+        ending.applyTo(target);
+      });
+      race.fork(() -> {
+        awaitEnd(target);
+        check(!target.isAlive(), "an ended actor is alive");
+      });
       race.join();
       settle();
       finalChecks.forEach(Runnable::run);
@@ -223,11 +221,10 @@ public final class NoticeScenarios {
         }
         case REPLACE -> {
           target.send(
-              new Do(
-                  ctx -> {
-                    ctx.timers().start("key", new Note(0), delay);
-                    isOver.set(kind.hasKey());
-                  }));
+              new Do(ctx -> {
+                ctx.timers().start("key", new Note(0), delay);
+                isOver.set(kind.hasKey());
+              }));
           await(() -> replacements.get() > 0);
         }
         case RESTART -> target.send(new Crash());
@@ -285,12 +282,11 @@ public final class NoticeScenarios {
       Queue<Object> events = log();
       List<ActorRef<Msg>> targets = List.of(race.system.spawn(echo()), race.system.spawn(echo()));
       var passing = race.system.spawn(Actor.<SystemEvent>handler(() -> (_, _) -> {}));
-      race.forkAnywhere(
-          () -> {
-            Cancellable subscription = race.system.subscribe(SystemEvent.class, passing);
-            jitter();
-            subscription.cancel();
-          });
+      race.forkAnywhere(() -> {
+        Cancellable subscription = race.system.subscribe(SystemEvent.class, passing);
+        jitter();
+        subscription.cancel();
+      });
       race.system.onEvent(
           SystemEvent.Stopped.class,
           event -> {

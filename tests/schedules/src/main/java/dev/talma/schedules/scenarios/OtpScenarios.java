@@ -73,13 +73,11 @@ public final class OtpScenarios {
       Ending ending = choose(NONE, STOP, KILL, CRASH);
       var first = race.system.spawn(echo());
       for (var member : List.of(first, race.system.spawn(echo()))) {
-        race.forkAnywhere(
-            () ->
-                compete(
-                    () -> {
-                      names.register("key", member);
-                      winners.add(member);
-                    }));
+        race.forkAnywhere(() ->
+            compete(() -> {
+              names.register("key", member);
+              winners.add(member);
+            }));
       }
       if (maybe("start")) {
         Actor<Msg> code = echo();
@@ -160,14 +158,13 @@ public final class OtpScenarios {
         race.forkEnd(Supervisor.child(race.system, top, child), choose(CRASH, KILL, STOP));
       }
       if (adds) {
-        race.forkAnywhere(
-            () -> {
-              try {
-                Supervisor.startChild(top, children.get(2));
-              } catch (TalmaException e) {
-                check(ending != NONE, "startChild has failed", e);
-              }
-            });
+        race.forkAnywhere(() -> {
+          try {
+            Supervisor.startChild(top, children.get(2));
+          } catch (TalmaException e) {
+            check(ending != NONE, "startChild has failed", e);
+          }
+        });
       }
       jitter();
       if (removes) {
@@ -245,27 +242,26 @@ public final class OtpScenarios {
   public static void awaitTask() throws Exception {
     try (var race = new Race()) {
       Use use = choose(Use.values());
-      race.forkAnywhere(
-          () -> {
-            var task = Task.asyncNolink(race.system, OtpScenarios::work);
-            jitter();
-            switch (use) {
-              case CANCEL -> {
-                task.cancel();
-                awaitEnd(task.ref());
-              }
-              case FUTURE -> check(task.asFuture().join() == 7, "a wrong result");
-              case YIELD -> {
-                if (task.yield(moment()).isEmpty()) {
-                  task.shutdown(LONG);
-                }
-              }
-              case PARALLEL_MAP -> {
-                var results = Task.parallelMap(race.system, List.of(1, 2, 3), 2, it -> it * work());
-                check(results.equals(List.of(7, 14, 21)), "wrong results", results);
-              }
+      race.forkAnywhere(() -> {
+        var task = Task.asyncNolink(race.system, OtpScenarios::work);
+        jitter();
+        switch (use) {
+          case CANCEL -> {
+            task.cancel();
+            awaitEnd(task.ref());
+          }
+          case FUTURE -> check(task.asFuture().join() == 7, "a wrong result");
+          case YIELD -> {
+            if (task.yield(moment()).isEmpty()) {
+              task.shutdown(LONG);
             }
-          });
+          }
+          case PARALLEL_MAP -> {
+            var results = Task.parallelMap(race.system, List.of(1, 2, 3), 2, it -> it * work());
+            check(results.equals(List.of(7, 14, 21)), "wrong results", results);
+          }
+        }
+      });
       race.join();
     }
   }
@@ -287,12 +283,10 @@ public final class OtpScenarios {
       var pool = race.system.spawn(Router.pool(2, worker, routings.get(choose(0, 1, 2))));
       maybeAwaitQuiet();
       for (int id : List.of(0, 1)) {
-        race.forkAnywhere(
-            () -> {
-              Object outcome = outcomeOf(pool, id, LONG);
-              check(
-                  outcome.equals(id) || outcome instanceof AskException, "a wrong reply", outcome);
-            });
+        race.forkAnywhere(() -> {
+          Object outcome = outcomeOf(pool, id, LONG);
+          check(outcome.equals(id) || outcome instanceof AskException, "a wrong reply", outcome);
+        });
       }
       race.forkEnd(pool, Ending.any());
       race.join();

@@ -73,22 +73,20 @@ final class Race implements AutoCloseable {
 
   /// Ends an actor from a new thread, at some moment of the race.
   void forkEnd(ActorRef<Msg> actor, Ending ending) {
-    fork(
-        () -> {
-          jitter();
-          ending.applyTo(actor);
-        });
+    fork(() -> {
+      jitter();
+      ending.applyTo(actor);
+    });
   }
 
   /// Starts two senders, each with three numbered messages.
   void forkSenders(ActorRef<? super Num> target) {
     for (int sender : List.of(0, 1)) {
-      forkAnywhere(
-          () -> {
-            for (int n = 0; n < 3; n++) {
-              target.send(new Num(sender, n));
-            }
-          });
+      forkAnywhere(() -> {
+        for (int n = 0; n < 3; n++) {
+          target.send(new Num(sender, n));
+        }
+      });
     }
   }
 

@@ -108,19 +108,18 @@ public final class ReceiveScenarios {
       ActorInspection inspection = ActorInspection.of(target).orElseThrow();
       race.forkSenders(target);
       race.forkEnd(target, ending);
-      race.forkAnywhere(
-          () -> {
-            for (int i = 0; i < 2; i++) {
-              jitter();
-              Map<String, Integer> waiting = inspection.waiting(3);
-              check(waiting.values().stream().mapToInt(it -> it).sum() <= 3, "too many", waiting);
-              check(inspection.timers().size() <= 1, "a timer is doubled");
-              check(
-                  inspection.handling().stream().allMatch(it -> it.message() instanceof Msg),
-                  "the inspection shows an internal message");
-              check(inspection.asks().isEmpty() && inspection.deferred().isEmpty(), "a false ask");
-            }
-          });
+      race.forkAnywhere(() -> {
+        for (int i = 0; i < 2; i++) {
+          jitter();
+          Map<String, Integer> waiting = inspection.waiting(3);
+          check(waiting.values().stream().mapToInt(it -> it).sum() <= 3, "too many", waiting);
+          check(inspection.timers().size() <= 1, "a timer is doubled");
+          check(
+              inspection.handling().stream().allMatch(it -> it.message() instanceof Msg),
+              "the inspection shows an internal message");
+          check(inspection.asks().isEmpty() && inspection.deferred().isEmpty(), "a false ask");
+        }
+      });
       race.join();
       await(() -> ending == NONE ? seen.size() >= 6 : !target.isAlive());
       checkOrder(seen, true);

@@ -62,12 +62,11 @@ public final class ReplyScenarios {
       race.forkAnywhere(() -> outcomes.add(outcomeOf(target, 0, LONG)));
       ReplyTo<Integer> asker = deferred.join();
       for (int value : List.of(1, 2)) {
-        race.forkAnywhere(
-            () -> {
-              jitter();
-              asker.reply(value);
-              check(!asker.isOpen(), "the ask is open after a reply");
-            });
+        race.forkAnywhere(() -> {
+          jitter();
+          asker.reply(value);
+          check(!asker.isOpen(), "the ask is open after a reply");
+        });
       }
       if (fails) {
         race.fork(() -> asker.fail(new PlannedCrash()));
@@ -132,18 +131,16 @@ public final class ReplyScenarios {
       Queue<Object> replies = log();
       var target =
           race.system.spawn(
-              actor(
-                  (message, ctx) -> {
-                    jitter();
-                    ECHO.handle(message, ctx);
-                  }));
+              actor((message, ctx) -> {
+                jitter();
+                ECHO.handle(message, ctx);
+              }));
       Step ask = ctx -> ctx.ask(target, new Get(runs.incrementAndGet()), Note::new);
       Body record =
-          onNote(
-              reply -> {
-                check(reply.equals(runs.get()), "a run has got the reply of another run", reply);
-                replies.add(reply);
-              });
+          onNote(reply -> {
+            check(reply.equals(runs.get()), "a run has got the reply of another run", reply);
+            replies.add(reply);
+          });
       var asker = race.system.spawn(actor(ask, record).supervised(RESTART));
       race.forkEnd(asker, CRASH);
       race.forkEnd(asker, CRASH);
@@ -165,23 +162,18 @@ public final class ReplyScenarios {
       var target = race.system.spawn(recordingIds(handled).bounded(1, overflow));
       for (int id : List.of(0, 1, 2)) {
         boolean blocks = maybe("blocking");
-        race.forkAnywhere(
-            () ->
-                outcomes.put(
-                    id, blocks ? outcomeOf(target, id, LONG) : outcomeOfFuture(target, id)));
+        race.forkAnywhere(() ->
+            outcomes.put(id, blocks ? outcomeOf(target, id, LONG) : outcomeOfFuture(target, id)));
       }
       race.join();
       Schedule.awaitQuiet();
       check(!handled.isEmpty(), "an empty mailbox has rejected a request");
-      outcomes.forEach(
-          (id, outcome) ->
-              check(
-                  handled.contains(id)
-                      ? outcome.equals(id)
-                      : outcome instanceof MailboxFullException,
-                  "a wrong outcome",
-                  outcome,
-                  handled));
+      outcomes.forEach((id, outcome) ->
+          check(
+              handled.contains(id) ? outcome.equals(id) : outcome instanceof MailboxFullException,
+              "a wrong outcome",
+              outcome,
+              handled));
     }
   }
 
@@ -198,15 +190,14 @@ public final class ReplyScenarios {
       target.send(new Do(_ -> gate.acquire()));
       target.send(new Get(0));
       race.forkAnywhere(() -> check(target.ask(new Get(1)) == 1, "a wrong reply"));
-      race.fork(
-          () -> {
-            Object outcome = blocks ? outcomeOf(target, 2, LONG) : outcomeOfFuture(target, 2);
-            check(
-                outcome.equals(2)
-                    || (outcome instanceof AskInterruptedException && Thread.interrupted()),
-                "a wrong outcome, or no interrupt flag",
-                outcome);
-          });
+      race.fork(() -> {
+        Object outcome = blocks ? outcomeOf(target, 2, LONG) : outcomeOfFuture(target, 2);
+        check(
+            outcome.equals(2)
+                || (outcome instanceof AskInterruptedException && Thread.interrupted()),
+            "a wrong outcome, or no interrupt flag",
+            outcome);
+      });
       jitter();
       race.interruptLastThread();
       jitter();
@@ -218,12 +209,11 @@ public final class ReplyScenarios {
   }
 
   private static Actor<Msg> recordingIds(Queue<Integer> handled) {
-    return actor(
-        (message, ctx) -> {
-          handled.add(((Get) message).id());
-          jitter();
-          ECHO.handle(message, ctx);
-        });
+    return actor((message, ctx) -> {
+      handled.add(((Get) message).id());
+      jitter();
+      ECHO.handle(message, ctx);
+    });
   }
 
   private static Object outcomeOfFuture(ActorRef<Msg> target, int id) {

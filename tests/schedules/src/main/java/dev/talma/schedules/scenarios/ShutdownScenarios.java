@@ -80,13 +80,12 @@ public final class ShutdownScenarios {
           };
       ActorRef<Msg> first = race.system.spawn(actor(forward));
       last.add(race.system.spawn(actor(recording(seen))));
-      race.fork(
-          () -> {
-            for (int i = 0; i < 6; i++) {
-              LockSupport.parkNanos(20_000);
-              first.send(new Note(i));
-            }
-          });
+      race.fork(() -> {
+        for (int i = 0; i < 6; i++) {
+          LockSupport.parkNanos(20_000);
+          first.send(new Note(i));
+        }
+      });
       for (int n = 0; n < 3; n++) {
         first.send(new Num(0, n));
       }

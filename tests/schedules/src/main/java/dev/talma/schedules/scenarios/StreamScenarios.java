@@ -57,14 +57,13 @@ public final class StreamScenarios {
       var source =
           race.system.spawn(finish == Finish.RESTART ? source().supervised(RESTART) : source());
       var subscriber = new CheckedSubscriber();
-      race.fork(
-          () -> {
-            ActorStream.of(race.system, source, Watch::new).subscribe(subscriber);
-            for (int demand : List.of(1, 1, 100)) {
-              subscriber.request(demand);
-              jitter();
-            }
-          });
+      race.fork(() -> {
+        ActorStream.of(race.system, source, Watch::new).subscribe(subscriber);
+        for (int demand : List.of(1, 1, 100)) {
+          subscriber.request(demand);
+          jitter();
+        }
+      });
       if (isSubscribed) {
         await(() -> !subscriber.events.isEmpty());
       }
@@ -84,11 +83,10 @@ public final class StreamScenarios {
       switch (finish) {
         case CANCEL -> await(() -> source.ask(new Get(0)) == 0);
         case RESTART ->
-            await(
-                () -> {
-                  source.send(new Num(0, EVENT_AFTER_RESTART));
-                  return subscriber.events.contains(EVENT_AFTER_RESTART);
-                });
+            await(() -> {
+              source.send(new Num(0, EVENT_AFTER_RESTART));
+              return subscriber.events.contains(EVENT_AFTER_RESTART);
+            });
         default -> await(() -> !subscriber.ends.isEmpty());
       }
 
@@ -122,20 +120,18 @@ public final class StreamScenarios {
       stream.subscribe(leaving);
       leaving.request(100);
       await(() -> !leaving.events.isEmpty());
-      race.fork(
-          () -> {
-            jitter();
-            leaving.cancel();
-          });
+      race.fork(() -> {
+        jitter();
+        leaving.cancel();
+      });
       Body recordEvents =
-          onNote(
-              it -> {
-                if (it instanceof Integer event) {
-                  coming.events.add(event);
-                } else {
-                  coming.ends.add(it);
-                }
-              });
+          onNote(it -> {
+            if (it instanceof Integer event) {
+              coming.events.add(event);
+            } else {
+              coming.ends.add(it);
+            }
+          });
       if (maybe("plain subscriber")) {
         jitter();
         stream.subscribe(coming);
@@ -170,15 +166,14 @@ public final class StreamScenarios {
 
   /// {@return an actor that publishes each [Num], and replies with the number of its subscribers}
   private static Actor<Msg> source() {
-    return actor(
-        (message, ctx) -> {
-          var subscribers = Subscribers.of(ctx, Watch.class);
-          switch (message) {
-            case Watch watch -> subscribers.add(watch, FIRST_EVENT);
-            case Num num -> subscribers.send(num.n());
-            case Get get -> ctx.reply(get, subscribers.count());
-            default -> {}
-          }
-        });
+    return actor((message, ctx) -> {
+      var subscribers = Subscribers.of(ctx, Watch.class);
+      switch (message) {
+        case Watch watch -> subscribers.add(watch, FIRST_EVENT);
+        case Num num -> subscribers.send(num.n());
+        case Get get -> ctx.reply(get, subscribers.count());
+        default -> {}
+      }
+    });
   }
 }

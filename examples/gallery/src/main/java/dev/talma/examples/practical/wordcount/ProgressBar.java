@@ -28,21 +28,19 @@ final class ProgressBar {
   }
 
   void draw() {
-    terminal.ifPresent(
-        writer -> {
-          writer.print(ERASE + line());
-          writer.flush();
-          drawn = true;
-        });
+    terminal.ifPresent(writer -> {
+      writer.print(ERASE + line());
+      writer.flush();
+      drawn = true;
+    });
   }
 
   void erase() {
     if (drawn) {
-      terminal.ifPresent(
-          writer -> {
-            writer.print(ERASE);
-            writer.flush();
-          });
+      terminal.ifPresent(writer -> {
+        writer.print(ERASE);
+        writer.flush();
+      });
       drawn = false;
     }
   }

@@ -20,16 +20,15 @@ final class Worker {
 
   static Actor<Count> worker(Alphabet alphabet, Chaos chaos) {
     Actor<Count> worker =
-        Actor.handler(
-            () ->
-                (count, ctx) -> {
-                  long id = count.chunk().id();
-                  chaos.strike(Moment.BEFORE_COUNTING, id, count.attempt());
-                  Tally tally = WordScanner.count(count.chunk(), alphabet);
-                  chaos.strike(Moment.BEFORE_ANSWERING, id, count.attempt());
-                  ctx.reply(count, tally);
-                  chaos.strike(Moment.AFTER_ANSWERING, id, count.attempt());
-                });
+        Actor.handler(() ->
+            (count, ctx) -> {
+              long id = count.chunk().id();
+              chaos.strike(Moment.BEFORE_COUNTING, id, count.attempt());
+              Tally tally = WordScanner.count(count.chunk(), alphabet);
+              chaos.strike(Moment.BEFORE_ANSWERING, id, count.attempt());
+              ctx.reply(count, tally);
+              chaos.strike(Moment.AFTER_ANSWERING, id, count.attempt());
+            });
     return worker.supervised(
         Restart.always().backoff(Backoff.between(Duration.ofMillis(1), Duration.ofMillis(20))));
   }

@@ -63,11 +63,10 @@ class BatcherTest {
 
   private ActorRef<Batcher> start(TestSystem system, Gate sink) {
     return system.spawn(
-        Batcher.actor(
-            readings -> {
-              sink.pass();
-              sizes.add(readings.size());
-            }));
+        Batcher.actor(readings -> {
+          sink.pass();
+          sizes.add(readings.size());
+        }));
   }
 
   private static CompletableFuture<Boolean> write(ActorRef<Batcher> batcher) {

@@ -30,10 +30,9 @@ class DeviceTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(
-          test ->
-              test.withVirtualTime()
-                  .withSystem(s -> s.withStore(store).withTypes(Device.TYPE, Group.TYPE)));
+      TalmaExtension.with(test ->
+          test.withVirtualTime()
+              .withSystem(s -> s.withStore(store).withTypes(Device.TYPE, Group.TYPE)));
 
   @Test
   void deviceIsOfflineOneMinuteAfterItsLastReadingAlsoIfItMoves(TestSystem system) {

@@ -73,11 +73,10 @@ public final class AgreementEncoder {
 
   private <K, V> AgreementEncoder map(Map<K, V> map, Consumer<K> key, Consumer<V> value) {
     out.varint(map.size());
-    map.forEach(
-        (one, other) -> {
-          key.accept(one);
-          value.accept(other);
-        });
+    map.forEach((one, other) -> {
+      key.accept(one);
+      value.accept(other);
+    });
     return this;
   }
 

@@ -70,22 +70,20 @@ final class CopiedDatabaseDetector {
   ///
   /// @param asked a time before the table was read
   void onTable(MembershipTable table, ViewPlanner planner, long asked, long now) {
-    claims.forEach(
-        (peer, at) -> {
-          if (asked - at >= 0 && !table.rows().containsKey(peer)) {
-            port.onForeignPeer(peer);
-          }
-        });
+    claims.forEach((peer, at) -> {
+      if (asked - at >= 0 && !table.rows().containsKey(peer)) {
+        port.onForeignPeer(peer);
+      }
+    });
     claims.values().removeIf(at -> asked - at >= 0);
-    answers.forEach(
-        (peer, answer) -> {
-          if (asked - answer.arrived >= 0
-              && planner.hadNoLease(peer, answer.asked)
-              && peers.contains(peer)
-              && found.add(peer)) {
-            port.onForeignPeer(peer);
-          }
-        });
+    answers.forEach((peer, answer) -> {
+      if (asked - answer.arrived >= 0
+          && planner.hadNoLease(peer, answer.asked)
+          && peers.contains(peer)
+          && found.add(peer)) {
+        port.onForeignPeer(peer);
+      }
+    });
     answers.values().removeIf(answer -> asked - answer.arrived >= 0);
     found.stream().filter(peer -> !table.view().contains(peer)).forEach(port::disconnect);
     if (now - nextInquiry >= 0) {

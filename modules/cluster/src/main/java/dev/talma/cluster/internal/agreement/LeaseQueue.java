@@ -14,20 +14,18 @@ final class LeaseQueue {
   void update(NodeId node, Map<String, Long> wanted) {
     waiting
         .entrySet()
-        .removeIf(
-            each -> {
-              Long ticket = wanted.get(each.getKey());
-              boolean _ = ticket == null && each.getValue().remove(node) != null;
-              return each.getValue().isEmpty();
-            });
-    wanted.forEach(
-        (name, ticket) -> {
-          Map<NodeId, Long> nodes = waiting.computeIfAbsent(name, _ -> new LinkedHashMap<>());
-          if (!ticket.equals(nodes.get(node))) {
-            nodes.remove(node); // a new wish waits behind the others
-            nodes.put(node, ticket);
-          }
+        .removeIf(each -> {
+          Long ticket = wanted.get(each.getKey());
+          boolean _ = ticket == null && each.getValue().remove(node) != null;
+          return each.getValue().isEmpty();
         });
+    wanted.forEach((name, ticket) -> {
+      Map<NodeId, Long> nodes = waiting.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+      if (!ticket.equals(nodes.get(node))) {
+        nodes.remove(node); // a new wish waits behind the others
+        nodes.put(node, ticket);
+      }
+    });
   }
 
   /// {@return for each name of a lease, the waiting nodes with their tickets, in the order in which

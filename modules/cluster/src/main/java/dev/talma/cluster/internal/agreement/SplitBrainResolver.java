@@ -31,15 +31,14 @@ final class SplitBrainResolver {
   void onTable(MembershipTable table, Predicate<NodeId> renews, long now) {
     Map<NodeId, NodeReport> living = ranked(table, renews);
     Set<Set<NodeId>> pairs = new HashSet<>();
-    living.forEach(
-        (id, report) -> {
-          for (NodeId suspect : report.suspects().keySet()) {
-            NodeReport other = living.get(suspect);
-            if (other != null && !suspect.equals(id) && other.suspects().containsKey(id)) {
-              pairs.add(Set.of(id, suspect));
-            }
-          }
-        });
+    living.forEach((id, report) -> {
+      for (NodeId suspect : report.suspects().keySet()) {
+        NodeReport other = living.get(suspect);
+        if (other != null && !suspect.equals(id) && other.suspects().containsKey(id)) {
+          pairs.add(Set.of(id, suspect));
+        }
+      }
+    });
     since.keySet().retainAll(pairs);
     pairs.forEach(pair -> since.putIfAbsent(pair, now));
     losers.clear();

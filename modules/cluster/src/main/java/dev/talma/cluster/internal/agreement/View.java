@@ -128,11 +128,9 @@ public record View(
         (name, grant) -> holders.put(name, new ClusterView.Holder(grant.holder(), grant.token())));
     Map<Map.Entry<NodeId, NodeId>, Integer> moving = new HashMap<>();
     moves()
-        .forEach(
-            move ->
-                move.from()
-                    .ifPresent(
-                        from -> moving.merge(Map.entry(from, move.owner()), 1, Integer::sum)));
+        .forEach(move ->
+            move.from()
+                .ifPresent(from -> moving.merge(Map.entry(from, move.owner()), 1, Integer::sum)));
     long allocations = types.values().stream().filter(a -> !a.moves().isEmpty()).distinct().count();
     double all = (double) shards * Math.max(1, allocations);
     return new ClusterView(
@@ -140,10 +138,9 @@ public record View(
         voters,
         holders,
         moving.entrySet().stream()
-            .map(
-                each ->
-                    new ClusterView.Move(
-                        each.getKey().getKey(), each.getKey().getValue(), each.getValue() / all))
+            .map(each ->
+                new ClusterView.Move(
+                    each.getKey().getKey(), each.getKey().getValue(), each.getValue() / all))
             .toList());
   }
 }

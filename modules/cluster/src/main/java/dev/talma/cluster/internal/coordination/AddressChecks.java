@@ -53,12 +53,11 @@ public final class AddressChecks {
               last == null ? Optional.empty() : last.failure.resultNow());
       checks.put(node, next);
       var _ =
-          next.failure.thenRun(
-              () -> {
-                if (next.hasPassed()) {
-                  passed.run();
-                }
-              });
+          next.failure.thenRun(() -> {
+            if (next.hasPassed()) {
+              passed.run();
+            }
+          });
     }
     return false;
   }
@@ -66,20 +65,18 @@ public final class AddressChecks {
   private CompletableFuture<Optional<String>> attempt(NodeId node, Address address) {
     return identify
         .apply(address)
-        .handle(
-            (found, failure) -> {
-              if (node.equals(found)) {
-                return Optional.empty();
-              }
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              return Optional.of(
-                  "%s cannot join, because this node does not reach it at its advertised address %s. %s"
-                      .formatted(
-                          node,
-                          address,
-                          cause == null ? found + " answers there" : cause.getMessage()));
-            });
+        .handle((found, failure) -> {
+          if (node.equals(found)) {
+            return Optional.empty();
+          }
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          return Optional.of(
+              "%s cannot join, because this node does not reach it at its advertised address %s. %s"
+                  .formatted(
+                      node,
+                      address,
+                      cause == null ? found + " answers there" : cause.getMessage()));
+        });
   }
 
   /// Called when the session with a node has ended.

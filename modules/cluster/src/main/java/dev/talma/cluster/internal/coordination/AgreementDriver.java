@@ -113,10 +113,9 @@ public final class AgreementDriver {
     this.caller =
         engine
             .store()
-            .map(
-                store ->
-                    new ViewStoreCaller(
-                        self, store, task -> agree(known -> task.accept((StoreAgreement) known))))
+            .map(store ->
+                new ViewStoreCaller(
+                    self, store, task -> agree(known -> task.accept((StoreAgreement) known))))
             .orElse(null);
   }
 
@@ -158,12 +157,11 @@ public final class AgreementDriver {
   /// Runs a task with the agreement. Before [#start], this method ignores the task. This does no
   /// harm, because the other nodes repeat their messages.
   private void agree(Consumer<Agreement> task) {
-    execute(
-        () -> {
-          if (agreement != null) {
-            task.accept(agreement);
-          }
-        });
+    execute(() -> {
+      if (agreement != null) {
+        task.accept(agreement);
+      }
+    });
   }
 
   private void execute(Runnable task) {
@@ -191,14 +189,13 @@ public final class AgreementDriver {
 
   /// Changes what this node says about itself.
   public void updateReport(UnaryOperator<NodeReport> change) {
-    execute(
-        () -> {
-          if (agreement != null) {
-            agreement.updateReport(change, System.nanoTime());
-          } else if (initialReport != null) {
-            initialReport = change.apply(initialReport);
-          }
-        });
+    execute(() -> {
+      if (agreement != null) {
+        agreement.updateReport(change, System.nanoTime());
+      } else if (initialReport != null) {
+        initialReport = change.apply(initialReport);
+      }
+    });
   }
 
   /// {@return why the last call of the database has failed; empty if it has worked}
@@ -240,15 +237,14 @@ public final class AgreementDriver {
   public void closed(Session session) {
     Peer peer = peers.get(session.peer());
     if (peer != null && peer.session == session && peers.remove(session.peer(), peer)) {
-      agree(
-          known -> {
-            if (!peers.containsKey(session.peer())) {
-              known.onDisconnected(session.peer(), System.nanoTime());
-              if (addresses != null) {
-                addresses.forget(session.peer());
-              }
-            }
-          });
+      agree(known -> {
+        if (!peers.containsKey(session.peer())) {
+          known.onDisconnected(session.peer(), System.nanoTime());
+          if (addresses != null) {
+            addresses.forget(session.peer());
+          }
+        }
+      });
     }
   }
 
@@ -259,14 +255,13 @@ public final class AgreementDriver {
 
   public void received(Session session, ByteBuf frame) {
     byte[] bytes = ByteBufUtil.getBytes(frame, frame.readerIndex() + 1, frame.readableBytes() - 1);
-    agree(
-        known -> {
-          try {
-            known.onMessage(session.peer(), MessageFormat.read(bytes), System.nanoTime());
-          } catch (MalformedException e) {
-            NodeLog.refused(session.peer(), String.valueOf(e.getMessage()));
-          }
-        });
+    agree(known -> {
+      try {
+        known.onMessage(session.peer(), MessageFormat.read(bytes), System.nanoTime());
+      } catch (MalformedException e) {
+        NodeLog.refused(session.peer(), String.valueOf(e.getMessage()));
+      }
+    });
   }
 
   private final class ToOthers implements Agreement.Port {
@@ -338,10 +333,8 @@ public final class AgreementDriver {
               peer,
               address,
               () ->
-                  agree(
-                      known ->
-                          known.onMessage(
-                              peer, new AgreementMessage.Changed(), System.nanoTime())));
+                  agree(known ->
+                      known.onMessage(peer, new AgreementMessage.Changed(), System.nanoTime())));
     }
 
     @Override

@@ -250,16 +250,15 @@ public final class NamedLeases {
     Thread candidate =
         Thread.ofVirtual()
             .name("talma-lead-" + name)
-            .unstarted(
-                () -> {
-                  try {
-                    leadAgain(lease, task);
-                  } catch (InterruptedException | SystemClosedException over) {
-                    // cancelled, or the node is closed
-                  } finally {
-                    cancel(Thread.currentThread());
-                  }
-                });
+            .unstarted(() -> {
+              try {
+                leadAgain(lease, task);
+              } catch (InterruptedException | SystemClosedException over) {
+                // cancelled, or the node is closed
+              } finally {
+                cancel(Thread.currentThread());
+              }
+            });
     candidates.add(candidate);
     candidate.start();
     return Cancellable.endingWithRun(() -> cancel(candidate));

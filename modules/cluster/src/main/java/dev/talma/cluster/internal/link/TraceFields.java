@@ -20,11 +20,10 @@ public final class TraceFields {
 
   static void write(ByteOutput out, Map<String, String> fields) {
     out.varint(fields.size());
-    fields.forEach(
-        (key, value) -> {
-          out.text(key);
-          out.text(value);
-        });
+    fields.forEach((key, value) -> {
+      out.text(key);
+      out.text(value);
+    });
   }
 
   /// {@return a map that the caller may change}

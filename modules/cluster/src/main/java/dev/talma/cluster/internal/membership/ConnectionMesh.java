@@ -251,12 +251,10 @@ final class ConnectionMesh {
   private void then(
       CompletableFuture<Session> attempt, BiConsumer<@Nullable Session, @Nullable Throwable> next) {
     var _ =
-        attempt.whenComplete(
-            (session, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              loop.execute(() -> next.accept(session, cause));
-            });
+        attempt.whenComplete((session, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          loop.execute(() -> next.accept(session, cause));
+        });
   }
 
   private void tried(Link link, @Nullable Session session, @Nullable Throwable failure) {

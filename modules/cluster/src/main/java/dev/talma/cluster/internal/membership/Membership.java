@@ -159,27 +159,26 @@ public final class Membership implements SessionListener, AutoCloseable {
   ///
   /// @param next the new view
   public void follow(View next) {
-    loop.execute(
-        () -> {
-          Set<NodeId> former = members;
-          members = next.members().stream().map(AgreedMember::id).collect(Collectors.toSet());
-          for (NodeId each : former) {
-            if (!members.contains(each) && !each.equals(self)) {
-              mesh.remove(each);
-              failedProbes.remove(each);
-              swim().remove(each);
-              forget(each);
-            }
-          }
-          List<AgreedMember> others =
-              next.members().stream().filter(each -> !each.id().equals(self)).toList();
-          others.forEach(each -> mesh.add(each.id(), each.address(), !members.contains(self)));
-          for (AgreedMember each : others) { // after the mesh, because the first call takes time
-            swim().add(each.id());
-            failedProbes.add(each.id());
-          }
-          sessions.values().forEach(this::tellProbed);
-        });
+    loop.execute(() -> {
+      Set<NodeId> former = members;
+      members = next.members().stream().map(AgreedMember::id).collect(Collectors.toSet());
+      for (NodeId each : former) {
+        if (!members.contains(each) && !each.equals(self)) {
+          mesh.remove(each);
+          failedProbes.remove(each);
+          swim().remove(each);
+          forget(each);
+        }
+      }
+      List<AgreedMember> others =
+          next.members().stream().filter(each -> !each.id().equals(self)).toList();
+      others.forEach(each -> mesh.add(each.id(), each.address(), !members.contains(self)));
+      for (AgreedMember each : others) { // after the mesh, because the first call takes time
+        swim().add(each.id());
+        failedProbes.add(each.id());
+      }
+      sessions.values().forEach(this::tellProbed);
+    });
   }
 
   /// Forgets the values of a node that is no member, and has no session with this node.
@@ -294,34 +293,32 @@ public final class Membership implements SessionListener, AutoCloseable {
   @Override
   public void onOpened(Session session) {
     sessions.put(session.peer(), session);
-    loop.execute(
-        () -> {
-          Network started = network;
-          if (started != null && session.address().equals(started.address())) {
-            LOG.error(
-                "{} says that other nodes reach it at {}, but this is the address of this node,"
-                    + " {}. Use withAdvertised(host, port) to give each node the address at which"
-                    + " other nodes reach it",
-                session.peer(),
-                session.address(),
-                self);
-            session.close("has the address of " + self);
-            return;
-          }
-          mesh.changed(session.peer());
-          tellProbed(session);
-          sendValues(session.peer());
-        });
+    loop.execute(() -> {
+      Network started = network;
+      if (started != null && session.address().equals(started.address())) {
+        LOG.error(
+            "{} says that other nodes reach it at {}, but this is the address of this node,"
+                + " {}. Use withAdvertised(host, port) to give each node the address at which"
+                + " other nodes reach it",
+            session.peer(),
+            session.address(),
+            self);
+        session.close("has the address of " + self);
+        return;
+      }
+      mesh.changed(session.peer());
+      tellProbed(session);
+      sendValues(session.peer());
+    });
   }
 
   @Override
   public void onClosed(Session session, String why) {
     sessions.remove(session.peer(), session);
-    loop.execute(
-        () -> {
-          mesh.changed(session.peer());
-          forget(session.peer());
-        });
+    loop.execute(() -> {
+      mesh.changed(session.peer());
+      forget(session.peer());
+    });
   }
 
   @Override

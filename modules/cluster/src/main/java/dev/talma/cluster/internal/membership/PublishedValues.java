@@ -56,13 +56,12 @@ final class PublishedValues {
   /// @throws IllegalArgumentException if the values would be too large
   synchronized void change(Consumer<Map<String, String>> change) {
     wanted = afterChange(change);
-    loop.execute(
-        () -> {
-          if (!isScheduled) {
-            isScheduled = true;
-            var _ = loop.after(TOGETHER, this::publish);
-          }
-        });
+    loop.execute(() -> {
+      if (!isScheduled) {
+        isScheduled = true;
+        var _ = loop.after(TOGETHER, this::publish);
+      }
+    });
   }
 
   /// {@return the values that this node would have after a change}

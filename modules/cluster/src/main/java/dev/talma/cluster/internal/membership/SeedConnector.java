@@ -190,17 +190,16 @@ final class SeedConnector {
     if (!entry.isLookingUp) {
       entry.isLookingUp = true;
       ResolvedSeed last = entry.seed;
-      Thread.startVirtualThread(
-          () -> {
-            ResolvedSeed[] found = {last};
-            try {
-              found[0] = resolve(entry.address);
-            } catch (UnknownHostException e) { // the connection fails, too, and its error says why
-              LOG.trace("To be tried again", e);
-            } finally {
-              loop.execute(() -> lookedUp(entry, found[0]));
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        ResolvedSeed[] found = {last};
+        try {
+          found[0] = resolve(entry.address);
+        } catch (UnknownHostException e) { // the connection fails, too, and its error says why
+          LOG.trace("To be tried again", e);
+        } finally {
+          loop.execute(() -> lookedUp(entry, found[0]));
+        }
+      });
     }
   }
 
@@ -240,9 +239,8 @@ final class SeedConnector {
           network
               .get()
               .connectAs(endpoint.address(), entry.address.host())
-              .whenComplete(
-                  (session, failure) ->
-                      loop.execute(() -> tried(entry, endpoint, session, failure)));
+              .whenComplete((session, failure) ->
+                  loop.execute(() -> tried(entry, endpoint, session, failure)));
     }
   }
 

@@ -63,13 +63,12 @@ final class Swim {
     var _ =
         detector
             .listen()
-            .subscribe(
-                result ->
-                    loop.execute( // so that an exception cannot end the subscription
-                        () ->
-                            probed.accept(
-                                SwimTransport.node(result.member()),
-                                result.status() == MemberStatus.ALIVE)));
+            .subscribe(result ->
+                loop.execute( // so that an exception cannot end the subscription
+                    () ->
+                        probed.accept(
+                            SwimTransport.node(result.member()),
+                            result.status() == MemberStatus.ALIVE)));
     // One repetition misses a member now and then. Probes repair that with fewer messages.
     var rounds = new GossipConfig().gossipInterval(GOSSIP_INTERVAL.toMillis()).gossipRepeatMult(1);
     this.gossip = new GossipProtocolImpl(local, transport, events, rounds, scheduler);

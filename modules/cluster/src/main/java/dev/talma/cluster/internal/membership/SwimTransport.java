@@ -112,12 +112,11 @@ final class SwimTransport implements Transport {
   @Override
   public Mono<Message> requestResponse(String address, Message request) {
     String id = request.correlationId();
-    return Mono.create(
-        answer -> {
-          requests.computeIfAbsent(id, _ -> new ArrayList<>()).add(answer);
-          answer.onDispose(() -> forget(id, answer));
-          sendNow(node(address), request);
-        });
+    return Mono.create(answer -> {
+      requests.computeIfAbsent(id, _ -> new ArrayList<>()).add(answer);
+      answer.onDispose(() -> forget(id, answer));
+      sendNow(node(address), request);
+    });
   }
 
   private void forget(String id, MonoSink<Message> answer) {

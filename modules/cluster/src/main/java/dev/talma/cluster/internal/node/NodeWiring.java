@@ -206,11 +206,10 @@ final class NodeWiring {
             isDevelopment ? null : addressChecks,
             viewChangeNotifier);
     this.unreachableMembers = new UnreachableMembers(id, this, pendingAsks);
-    membership.onSuspicions(
-        all -> {
-          views.updateReport(report -> report.withSuspects(all));
-          unreachableMembers.suspects(all.keySet());
-        });
+    membership.onSuspicions(all -> {
+      views.updateReport(report -> report.withSuspects(all));
+      unreachableMembers.suspects(all.keySet());
+    });
     this.conflictDetector =
         new ConflictingMemberDetector(
             id,
@@ -267,11 +266,9 @@ final class NodeWiring {
     }
     boolean isShared = settings.system().store().filter(Store::isShared).isPresent();
     Map<String, NodeCapabilities.Type> known = new HashMap<>();
-    types.forEach(
-        (name, type) ->
-            known.put(
-                name,
-                new NodeCapabilities.Type(type.role().orElse(""), type.isDurable() && isShared)));
+    types.forEach((name, type) ->
+        known.put(
+            name, new NodeCapabilities.Type(type.role().orElse(""), type.isDurable() && isShared)));
     return new NodeCapabilities(
         versions, address(), settings.weight(), settings.roles(), known, lease);
   }
@@ -421,11 +418,10 @@ final class NodeWiring {
       conflictDetector
           .living(view, this::hasSession, views.reachesEngine(), System.nanoTime())
           .flatMap(this::refusal)
-          .or(
-              () ->
-                  view.filter(known -> known.contains(id)).isEmpty()
-                      ? membership.refusal()
-                      : Optional.empty())
+          .or(() ->
+              view.filter(known -> known.contains(id)).isEmpty()
+                  ? membership.refusal()
+                  : Optional.empty())
           .ifPresent(this::refused);
     }
     boolean storeFails = gateway.storeFails();
@@ -562,14 +558,12 @@ final class NodeWiring {
     return driver
         .closeReason()
         .or(driver::leaveReason)
-        .filter(
-            reason ->
-                Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                    .limit(MAX_CAUSES)
-                    .anyMatch(
-                        it ->
-                            it instanceof SystemClosedException
-                                && String.valueOf(it.getMessage()).startsWith(reason)))
+        .filter(reason ->
+            Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(it ->
+                    it instanceof SystemClosedException
+                        && String.valueOf(it.getMessage()).startsWith(reason)))
         .isPresent();
   }
 

@@ -183,11 +183,10 @@ final class PeerLinkRegistry implements SessionListener {
     List<TypeCompatibilityCheck.Mismatch> differences = typeCheck.compare(peer, catalog, codec);
     Contact contact = new Contact(link, executor, differences);
     contacts.put(peer, contact);
-    executor.add(
-        () -> {
-          typeCheck.log(peer, differences);
-          events.onLinkOpened(link);
-        });
+    executor.add(() -> {
+      typeCheck.log(peer, differences);
+      events.onLinkOpened(link);
+    });
     return contact;
   }
 
@@ -285,13 +284,12 @@ final class PeerLinkRegistry implements SessionListener {
     Contact contact = contacts.remove(peer);
     if (contact != null) {
       ReliableChannel.Lost frames = contact.link.channel().close(why);
-      contact.executor.add(
-          () -> {
-            contact.link.end();
-            frames.report();
-            events.onPeerLost(contact.link);
-            var _ = executors.computeIfPresent(peer, (_, used) -> --used.links == 0 ? null : used);
-          });
+      contact.executor.add(() -> {
+        contact.link.end();
+        frames.report();
+        events.onPeerLost(contact.link);
+        var _ = executors.computeIfPresent(peer, (_, used) -> --used.links == 0 ? null : used);
+      });
     }
   }
 

@@ -61,10 +61,9 @@ final class QuorumCheck {
           + wiring
               .views
               .view()
-              .map(
-                  view ->
-                      ". It has to reach the members %s, and they have to reach it at %s"
-                          .formatted(shown(view.members()), wiring.address()))
+              .map(view ->
+                  ". It has to reach the members %s, and they have to reach it at %s"
+                      .formatted(shown(view.members()), wiring.address()))
               .orElse("");
     }
     return routing.isValid()

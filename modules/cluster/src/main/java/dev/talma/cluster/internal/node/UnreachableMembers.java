@@ -101,12 +101,11 @@ final class UnreachableMembers {
     View view = wiring.views.view().filter(known -> known.contains(self)).orElse(null);
     Map<String, String> details = new HashMap<>();
     if (view != null && wiring.isOpen()) {
-      newcomers.forEach(
-          (node, why) -> {
-            if (!view.contains(node)) {
-              details.put(node.name(), why);
-            }
-          });
+      newcomers.forEach((node, why) -> {
+        if (!view.contains(node)) {
+          details.put(node.name(), why);
+        }
+      });
       long now = System.nanoTime();
       long patience = wiring.engine.agreementSettings().lease().plus(REMOVAL).toNanos();
       for (AgreedMember member : view.members()) {

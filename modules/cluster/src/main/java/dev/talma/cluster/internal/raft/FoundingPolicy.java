@@ -120,10 +120,8 @@ final class FoundingPolicy {
               .collect(Collectors.toSet());
       boolean mayRecover =
           former.stream()
-              .anyMatch(
-                  v ->
-                      2 * v.stream().filter(one -> stillVoting.contains(one.id())).count()
-                          > v.size());
+              .anyMatch(v ->
+                  2 * v.stream().filter(one -> stillVoting.contains(one.id())).count() > v.size());
       return hasSeeds || hasVoters
           ? new Decision.Yes(voters, lease * (mayRecover ? ELECTION_LEASES : 1), true, List.of())
           : new Decision.No();

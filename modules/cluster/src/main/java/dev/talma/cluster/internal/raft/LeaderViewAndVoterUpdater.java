@@ -155,12 +155,11 @@ final class LeaderViewAndVoterUpdater {
         };
     isChanging = true;
     var _ =
-        change.whenComplete(
-            (_, failure) -> {
-              isChanging = false;
-              mayChange = failure == null;
-              hasFinished = true;
-            });
+        change.whenComplete((_, failure) -> {
+          isChanging = false;
+          mayChange = failure == null;
+          hasFinished = true;
+        });
   }
 
   private CompletableFuture<Ordered<RaftGroupMembers>> promote(

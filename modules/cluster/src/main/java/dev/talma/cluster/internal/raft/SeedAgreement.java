@@ -227,13 +227,10 @@ public final class SeedAgreement implements Agreement {
       all.add(inLog);
     }
     return all.stream()
-        .map(
-            ids ->
-                ids.stream()
-                    .map(
-                        id ->
-                            new FoundingStatus.Voter(id, view.find(id).map(AgreedMember::address)))
-                    .toList())
+        .map(ids ->
+            ids.stream()
+                .map(id -> new FoundingStatus.Voter(id, view.find(id).map(AgreedMember::address)))
+                .toList())
         .toList();
   }
 
@@ -400,14 +397,13 @@ public final class SeedAgreement implements Agreement {
     var _ =
         current
             .write(request.renewal())
-            .whenComplete(
-                (table, failure) -> {
-                  all.written(pending).ifPresent(next -> write(current, all, next));
-                  if (failure == null) {
-                    leaderMayHaveWork |= isChanged;
-                    answer(pending, AgreementMessage.Renewed.of(request, table));
-                  }
-                });
+            .whenComplete((table, failure) -> {
+              all.written(pending).ifPresent(next -> write(current, all, next));
+              if (failure == null) {
+                leaderMayHaveWork |= isChanged;
+                answer(pending, AgreementMessage.Renewed.of(request, table));
+              }
+            });
   }
 
   private void answer(RenewalCoalescer.Pending pending, AgreementMessage.Renewed answer) {

@@ -51,9 +51,8 @@ final class VoterSelection {
     List<NodeId> able =
         Stream.of(NodeReport.Phase.values())
             .map(phase -> members(table, phase))
-            .map(
-                all ->
-                    all.stream().filter(id -> present.contains(id) || isReached.test(id)).toList())
+            .map(all ->
+                all.stream().filter(id -> present.contains(id) || isReached.test(id)).toList())
             .filter(all -> !all.isEmpty())
             .findFirst()
             .orElse(present);
@@ -82,11 +81,10 @@ final class VoterSelection {
     return table.view().members().stream()
         .filter(member -> !member.isClient())
         .map(AgreedMember::id)
-        .filter(
-            id ->
-                Optional.ofNullable(table.rows().get(id))
-                    .filter(row -> row.report().phase() == phase)
-                    .isPresent())
+        .filter(id ->
+            Optional.ofNullable(table.rows().get(id))
+                .filter(row -> row.report().phase() == phase)
+                .isPresent())
         .toList();
   }
 
@@ -115,20 +113,17 @@ final class VoterSelection {
     }
     return remove(others, isLost.or(learns.and(isUnwanted)))
         .or(() -> others.stream().filter(learns).findFirst().map(VoterChange.Promote::new))
-        .or(
-            () ->
-                wanted.stream()
-                    .filter(id -> voterIds.stream().noneMatch(voterId -> voterId.node().equals(id)))
-                    .filter(isHeard)
-                    .findFirst()
-                    .map(VoterChange.Appoint::new))
-        .or(
-            () ->
-                others.stream()
-                    .filter(
-                        voterId -> isUnwanted.or(isLost).test(leader) && !isUnwanted.test(voterId))
-                    .findFirst()
-                    .map(VoterChange.HandOver::new))
+        .or(() ->
+            wanted.stream()
+                .filter(id -> voterIds.stream().noneMatch(voterId -> voterId.node().equals(id)))
+                .filter(isHeard)
+                .findFirst()
+                .map(VoterChange.Appoint::new))
+        .or(() ->
+            others.stream()
+                .filter(voterId -> isUnwanted.or(isLost).test(leader) && !isUnwanted.test(voterId))
+                .findFirst()
+                .map(VoterChange.HandOver::new))
         .or(() -> wanted.contains(leader.node()) ? remove(others, isUnwanted) : Optional.empty());
   }
 

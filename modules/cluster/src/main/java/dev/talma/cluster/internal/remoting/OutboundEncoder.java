@@ -257,11 +257,10 @@ public final class OutboundEncoder {
   public List<UnsentEnvelope> withdraw(PeerLink link, Predicate<RemoteTarget.Named> selected) {
     return link
         .channel()
-        .withdraw(
-            frame ->
-                frame instanceof EnvelopeFrame envelopeFrame
-                    && envelopeFrame.address() instanceof RemoteTarget.Named named
-                    && selected.test(named))
+        .withdraw(frame ->
+            frame instanceof EnvelopeFrame envelopeFrame
+                && envelopeFrame.address() instanceof RemoteTarget.Named named
+                && selected.test(named))
         .stream()
         .map(frame -> ((EnvelopeFrame) frame).withdrawn())
         .toList();

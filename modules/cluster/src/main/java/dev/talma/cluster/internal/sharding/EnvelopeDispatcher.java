@@ -86,14 +86,13 @@ public final class EnvelopeDispatcher {
     Optional<ActorRef<?>> from = envelope.from();
     boolean isLink = envelope.kind() == RoutableEnvelope.Kind.LINK;
     from.flatMap(this::named)
-        .ifPresent(
-            target -> {
-              if (isLink) {
-                linkedLocations.begin(here, target, source);
-              } else {
-                linkedLocations.end(here, target);
-              }
-            });
+        .ifPresent(target -> {
+          if (isLink) {
+            linkedLocations.begin(here, target, source);
+          } else {
+            linkedLocations.end(here, target);
+          }
+        });
     boolean delivered = gateway.deliver(here, envelope);
     if (isLink && !encoder.reaches(source)) {
       // The node of the sender was lost before its request for a link arrived. If links arrived

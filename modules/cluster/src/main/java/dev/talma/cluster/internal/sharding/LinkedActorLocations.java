@@ -59,12 +59,10 @@ final class LinkedActorLocations {
   /// connection}
   synchronized List<Between> lost(NodeId node) {
     List<Between> all = new ArrayList<>();
-    nodes.forEach(
-        (here, each) ->
-            each.entrySet()
-                .removeIf(
-                    link ->
-                        link.getValue().equals(node) && all.add(new Between(here, link.getKey()))));
+    nodes.forEach((here, each) ->
+        each.entrySet()
+            .removeIf(
+                link -> link.getValue().equals(node) && all.add(new Between(here, link.getKey()))));
     nodes.values().removeIf(Map::isEmpty);
     return all;
   }

@@ -121,11 +121,10 @@ final class UnroutedMessageBuffer {
   /// Takes back all unsent messages that wait for a removed member, and closes its link for later
   /// messages.
   void retire(PeerLink link) {
-    driver.runExclusively(
-        () -> {
-          link.retire();
-          recallAll(link);
-        });
+    driver.runExclusively(() -> {
+      link.retire();
+      recallAll(link);
+    });
   }
 
   /// Takes back all unsent messages that wait for a node. The caller holds the write lock.
@@ -146,11 +145,10 @@ final class UnroutedMessageBuffer {
   /// Removes all envelopes. {@return the envelopes}
   List<ShardEnvelope.OfMessage> clear() {
     List<ShardEnvelope.OfMessage> all = new ArrayList<>();
-    driver.runExclusively(
-        () -> {
-          queues.values().forEach(all::addAll);
-          queues.clear();
-        });
+    driver.runExclusively(() -> {
+      queues.values().forEach(all::addAll);
+      queues.clear();
+    });
     return all;
   }
 

@@ -160,14 +160,13 @@ final class WaitingMessageLimit {
       // A failed ask runs code of the program. If that code sends, it must not wait for this
       // thread.
       ScopedValue.where(Gateway.AT_ONCE, true)
-          .run(
-              () -> {
-                unrouted.removeAbandoned().forEach(WaitingMessageLimit::reportAbandoned);
-                unrouted.forEach(count);
-                if (isOutage) {
-                  activations.all().forEach(it -> sweep(it, count));
-                }
-              });
+          .run(() -> {
+            unrouted.removeAbandoned().forEach(WaitingMessageLimit::reportAbandoned);
+            unrouted.forEach(count);
+            if (isOutage) {
+              activations.all().forEach(it -> sweep(it, count));
+            }
+          });
       onCounted(new Load(found.getCount(), found.getSum()), isOutage);
     }
     wakeSenders();

@@ -38,9 +38,8 @@ final class Acceptor {
     var _ = outcome.thenAccept(result -> ended(channel, result));
     scope
         .tls()
-        .ifPresent(
-            tlsFactory ->
-                channel.pipeline().addLast(new TlsDetector(tlsFactory, inboundHandshake)));
+        .ifPresent(tlsFactory ->
+            channel.pipeline().addLast(new TlsDetector(tlsFactory, inboundHandshake)));
     channel.pipeline().addLast(inboundHandshake.reader());
   }
 

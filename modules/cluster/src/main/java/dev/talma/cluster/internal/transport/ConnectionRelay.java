@@ -51,15 +51,14 @@ final class ConnectionRelay {
     // The look-up of a host name blocks, so it runs on a separate thread.
     Thread.ofVirtual()
         .name("talma-relay-" + to)
-        .start(
-            () -> {
-              try {
-                Channel channel = connect(from, to);
-                from.eventLoop().execute(() -> target.complete(channel));
-              } catch (IOException | RuntimeException e) {
-                from.eventLoop().execute(() -> target.completeExceptionally(e));
-              }
-            });
+        .start(() -> {
+          try {
+            Channel channel = connect(from, to);
+            from.eventLoop().execute(() -> target.complete(channel));
+          } catch (IOException | RuntimeException e) {
+            from.eventLoop().execute(() -> target.completeExceptionally(e));
+          }
+        });
     return target;
   }
 

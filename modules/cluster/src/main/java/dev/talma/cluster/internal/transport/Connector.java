@@ -197,23 +197,20 @@ final class Connector {
                     channel.pipeline().addLast(new ProgressFlag(outcome, hasHeard));
                     scope
                         .tls()
-                        .ifPresent(
-                            tls ->
-                                channel
-                                    .pipeline()
-                                    .addLast(
-                                        tls.client(new Address(way.host(), way.first().port()))));
+                        .ifPresent(tls ->
+                            channel
+                                .pipeline()
+                                .addLast(tls.client(new Address(way.host(), way.first().port()))));
                     channel.pipeline().addLast(handshake.reader());
                   }
                 })
             .connect(new InetSocketAddress(ip, way.first().port()))
-            .addListener(
-                done -> {
-                  if (!done.isSuccess()) {
-                    String why = ConnectionOperations.reason(done.cause());
-                    outcome.complete(new Outcome.Failed(kind(done.cause()), why));
-                  }
-                });
+            .addListener(done -> {
+              if (!done.isSuccess()) {
+                String why = ConnectionOperations.reason(done.cause());
+                outcome.complete(new Outcome.Failed(kind(done.cause()), why));
+              }
+            });
     requireOpen(); // an event loop that has ended calls no listener
   }
 

@@ -166,14 +166,13 @@ final class FrameWriter {
     var _ =
         channel
             .write(out)
-            .addListener(
-                done -> {
-                  if (done.isSuccess()) {
-                    accepted += length;
-                  } else {
-                    ConnectionOperations.closeNow(channel);
-                  }
-                });
+            .addListener(done -> {
+              if (done.isSuccess()) {
+                accepted += length;
+              } else {
+                ConnectionOperations.closeNow(channel);
+              }
+            });
     return true;
   }
 

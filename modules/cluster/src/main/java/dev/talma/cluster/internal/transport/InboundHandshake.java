@@ -45,17 +45,15 @@ final class InboundHandshake extends Handshake {
       var _ =
           connectionRelay
               .connect(channel, asker.node(), to)
-              .whenComplete(
-                  (target, failure) -> {
-                    if (target == null) {
-                      refuse(
-                          HandshakeRejection.NOT_FORWARDED, ConnectionOperations.reason(failure));
-                    } else if (end(new Outcome.Elsewhere(asker))) {
-                      ConnectionRelay.join(channel, reader(), target);
-                    } else {
-                      ConnectionOperations.closeNow(target);
-                    }
-                  });
+              .whenComplete((target, failure) -> {
+                if (target == null) {
+                  refuse(HandshakeRejection.NOT_FORWARDED, ConnectionOperations.reason(failure));
+                } else if (end(new Outcome.Elsewhere(asker))) {
+                  ConnectionRelay.join(channel, reader(), target);
+                } else {
+                  ConnectionOperations.closeNow(target);
+                }
+              });
     }
   }
 }

@@ -165,11 +165,10 @@ final class TcpSession implements Session, FrameSink {
     }
     Offer offer = (trafficClass == TrafficClass.CONTROL ? control : messages).put(frame);
     if (offer == Offer.ACCEPTED && !woken.get() && woken.compareAndSet(false, true)) {
-      execute(
-          () -> {
-            woken.set(false); // before the look, so that no later frame is overlooked
-            writer.drain();
-          });
+      execute(() -> {
+        woken.set(false); // before the look, so that no later frame is overlooked
+        writer.drain();
+      });
     }
     return offer;
   }
@@ -314,10 +313,9 @@ final class TcpSession implements Session, FrameSink {
       handledBytes = 0;
       execute(this::confirm);
     } else if (!confirmsSoon.get() && confirmsSoon.compareAndSet(false, true)) {
-      execute(
-          () -> {
-            var _ = loop.schedule(this::confirmNow, CONFIRMED_MILLIS, TimeUnit.MILLISECONDS);
-          });
+      execute(() -> {
+        var _ = loop.schedule(this::confirmNow, CONFIRMED_MILLIS, TimeUnit.MILLISECONDS);
+      });
     }
   }
 
@@ -355,13 +353,12 @@ final class TcpSession implements Session, FrameSink {
 
   @Override
   public void check(Duration patience) {
-    execute(
-        () -> {
-          Heartbeat currentHeartbeat = heartbeat;
-          if (open.get() && currentHeartbeat != null) {
-            currentHeartbeat.probe(patience.toNanos());
-          }
-        });
+    execute(() -> {
+      Heartbeat currentHeartbeat = heartbeat;
+      if (open.get() && currentHeartbeat != null) {
+        currentHeartbeat.probe(patience.toNanos());
+      }
+    });
   }
 
   // The end.
@@ -437,18 +434,16 @@ final class TcpSession implements Session, FrameSink {
       frames.add(frame);
     }
     boolean reported = heartbeat != null;
-    tell(
-        () -> {
-          if (!reported || !scope.listener().onUnconfirmed(this, frames)) {
-            frames.forEach(frame -> tell(frame::lost));
-          }
-        });
-    tell(
-        () -> {
-          if (reported) {
-            scope.listener().onClosed(this, why);
-          }
-        });
+    tell(() -> {
+      if (!reported || !scope.listener().onUnconfirmed(this, frames)) {
+        frames.forEach(frame -> tell(frame::lost));
+      }
+    });
+    tell(() -> {
+      if (reported) {
+        scope.listener().onClosed(this, why);
+      }
+    });
     ended.complete(null);
   }
 

@@ -48,15 +48,14 @@ final class Invariants {
         founders.stream().filter(node -> node.place < seeds && node.view == null).count() == seeds;
     boolean areReplaced =
         newest.values().stream()
-            .anyMatch(
-                view -> {
-                  long others =
-                      view.voters().stream()
-                          .flatMap(id -> world.find(id).stream())
-                          .filter(node -> !founders.contains(node))
-                          .count();
-                  return 2 * others >= view.voters().size();
-                });
+            .anyMatch(view -> {
+              long others =
+                  view.voters().stream()
+                      .flatMap(id -> world.find(id).stream())
+                      .filter(node -> !founders.contains(node))
+                      .count();
+              return 2 * others >= view.voters().size();
+            });
     if (hasForgotten && (areReplaced || areAllSeedsNew)) {
       excused.add(found.identity());
     }
@@ -87,11 +86,10 @@ final class Invariants {
   private boolean isAnotherClusterLeft(View view) {
     return doubles > 0
         && world.running().stream()
-            .anyMatch(
-                node ->
-                    node.view != null
-                        && !node.identity().equals(view.identity())
-                        && !view.contains(node.id));
+            .anyMatch(node ->
+                node.view != null
+                    && !node.identity().equals(view.identity())
+                    && !view.contains(node.id));
   }
 
   /// Called when a node has renewed its lease.

@@ -292,12 +292,11 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     }
     View known = view;
     if (known != null) { // the frames for removed members are lost
-      links.forEach(
-          (peer, frames) -> {
-            if (!(next.keeps(known, id) && next.keeps(known, peer))) {
-              drop(frames);
-            }
-          });
+      links.forEach((peer, frames) -> {
+        if (!(next.keeps(known, id) && next.keeps(known, peer))) {
+          drop(frames);
+        }
+      });
     }
     for (AgreedMember member : known == null ? List.<AgreedMember>of() : known.members()) {
       if (!next.keeps(known, member.id()) && !member.id().equals(id) && known.contains(id)) {

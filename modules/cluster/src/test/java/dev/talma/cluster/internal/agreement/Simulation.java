@@ -239,11 +239,8 @@ final class Simulation {
     advanceUntil(
         () ->
             world.running().stream()
-                .allMatch(
-                    n ->
-                        n.isValid()
-                            && n.view != null
-                            && n.view.members().size() == world.nodes.size()),
+                .allMatch(n ->
+                    n.isValid() && n.view != null && n.view.members().size() == world.nodes.size()),
         120);
     return world.now / World.MILLI;
   }

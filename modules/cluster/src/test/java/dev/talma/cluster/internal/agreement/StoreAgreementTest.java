@@ -89,11 +89,10 @@ class StoreAgreementTest {
                 SETTINGS.lease()));
     StoreAgreement.Calls calls =
         commands ->
-            answers.add(
-                () -> {
-                  commands.forEach(command -> table = table.after(command));
-                  nodes.get(id).onCallSucceeded(table, now);
-                });
+            answers.add(() -> {
+              commands.forEach(command -> table = table.after(command));
+              nodes.get(id).onCallSucceeded(table, now);
+            });
     nodes.put(id, new StoreAgreement(id, report, SETTINGS, calls, new Quiet(), now));
     return nodes.get(id);
   }

@@ -145,14 +145,13 @@ class NamedLeasesTest {
   private Lease lockWithToken1() throws InterruptedException {
     Thread voters =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    grant(SELF, nextTicket(), 1);
-                  } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                grant(SELF, nextTicket(), 1);
+              } catch (InterruptedException e) {
+                throw new AssertionError(e);
+              }
+            });
     Lease lease = leases.lock("work", Duration.ofSeconds(30)).orElseThrow();
     voters.join();
     return lease;

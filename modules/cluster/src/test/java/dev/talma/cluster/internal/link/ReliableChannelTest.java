@@ -153,14 +153,13 @@ class ReliableChannelTest {
       int number = i;
       senders.add(
           Thread.ofPlatform()
-              .start(
-                  () ->
-                      channel.send(
-                          () -> {
-                            created.add(number);
-                            return frame(number);
-                          },
-                          TimeUnit.MINUTES.toNanos(1))));
+              .start(() ->
+                  channel.send(
+                      () -> {
+                        created.add(number);
+                        return frame(number);
+                      },
+                      TimeUnit.MINUTES.toNanos(1))));
     }
     for (Thread sender : senders) {
       while (sender.getState() != Thread.State.TIMED_WAITING

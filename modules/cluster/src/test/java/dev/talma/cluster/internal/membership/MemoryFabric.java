@@ -53,21 +53,19 @@ final class MemoryFabric implements AutoCloseable {
 
   /// Cuts the connection between two nodes.
   void cut(Network one, Network other) {
-    run(
-        () -> {
-          cuts.add(Set.of(one.address(), other.address()));
-          thread.schedule(
-              () -> silent((Node) one, (Node) other), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
-        });
+    run(() -> {
+      cuts.add(Set.of(one.address(), other.address()));
+      thread.schedule(
+          () -> silent((Node) one, (Node) other), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+    });
   }
 
   /// As [#cut], but no heartbeat notices it, and attempts to connect never end.
   void drop(Network one, Network other) {
-    run(
-        () -> {
-          cuts.add(Set.of(one.address(), other.address()));
-          hasTimeouts = false;
-        });
+    run(() -> {
+      cuts.add(Set.of(one.address(), other.address()));
+      hasTimeouts = false;
+    });
   }
 
   private void silent(Node one, Node other) {
@@ -308,30 +306,25 @@ final class MemoryFabric implements AutoCloseable {
       if (connection.ended) {
         return Offer.CLOSED;
       }
-      thread.execute(
-          () -> {
-            Sent next = new Sent(here.self, there.self, decode(frame.bytes()));
-            sent.add(next);
-            if (!connection.ended && !connection.isCut() && !isLost.test(next)) {
-              there.tell(
-                  () ->
-                      there.listener.onFrame(
-                          connection.endOf(there),
-                          trafficClass,
-                          Unpooled.wrappedBuffer(frame.bytes())));
-            }
-          });
+      thread.execute(() -> {
+        Sent next = new Sent(here.self, there.self, decode(frame.bytes()));
+        sent.add(next);
+        if (!connection.ended && !connection.isCut() && !isLost.test(next)) {
+          there.tell(() ->
+              there.listener.onFrame(
+                  connection.endOf(there), trafficClass, Unpooled.wrappedBuffer(frame.bytes())));
+        }
+      });
       return Offer.ACCEPTED;
     }
 
     @Override
     public void check(Duration patience) {
-      thread.execute(
-          () -> {
-            if (connection.isCut() && !hasTimeouts) {
-              connection.end("no answer");
-            }
-          });
+      thread.execute(() -> {
+        if (connection.isCut() && !hasTimeouts) {
+          connection.end("no answer");
+        }
+      });
     }
 
     @Override

@@ -153,11 +153,10 @@ class SwimTest {
     var failedProbes =
         new FailedProbeTracker(
             loop, Duration.ofMillis(1), Duration.ZERO, _ -> pings.incrementAndGet(), suspicions);
-    loop.execute(
-        () -> {
-          failedProbes.add(other);
-          failedProbes.unanswered(other);
-        });
+    loop.execute(() -> {
+      failedProbes.add(other);
+      failedProbes.unanswered(other);
+    });
     int sent = pingsAtSuspicion.join();
     loop.end();
     assertEquals(3, sent, "two unanswered pings, and the one that goes with the suspicion");
@@ -182,10 +181,9 @@ class SwimTest {
     logger.setLevel(Level.ERROR);
     logger.addAppender(appender);
     try {
-      loop.execute(
-          () -> {
-            throw new StackOverflowError();
-          });
+      loop.execute(() -> {
+        throw new StackOverflowError();
+      });
       Await.until(
           "the line", () -> lines.toString().contains("A task of the membership has failed"));
     } finally {

@@ -90,9 +90,8 @@ final class TestNodes implements AutoCloseable {
     void follow(int number, TestNode... members) {
       List<AgreedMember> agreed =
           Stream.of(members)
-              .map(
-                  each ->
-                      new AgreedMember(each.id(), each.network.address(), 1, Set.of(), 1, false))
+              .map(each ->
+                  new AgreedMember(each.id(), each.network.address(), 1, Set.of(), 1, false))
               .toList();
       membership.follow(Views.view(new ClusterIdentity(1, id()), number, agreed, List.of()));
     }

@@ -112,14 +112,13 @@ class ByRouteTest {
   private ActorRef<String> waiting(CountDownLatch entered, CountDownLatch open) {
     return gateway
         .local()
-        .spawn(
-            (mailbox, ctx) -> {
-              for (var _ : mailbox) {
-                entered.countDown();
-                open.await();
-              }
-              ctx.save("state");
-            });
+        .spawn((mailbox, ctx) -> {
+          for (var _ : mailbox) {
+            entered.countDown();
+            open.await();
+          }
+          ctx.save("state");
+        });
   }
 
   private ActorRef<String> departed() throws Exception {
@@ -202,14 +201,13 @@ class ByRouteTest {
     ActorRef<String> linking =
         gateway
             .local()
-            .spawn(
-                (mailbox, ctx) -> {
-                  ctx.trapExits(exit -> exit.reason().toString());
-                  ctx.link(byName);
-                  for (var msg : mailbox) {
-                    heard.add(msg);
-                  }
-                });
+            .spawn((mailbox, ctx) -> {
+              ctx.trapExits(exit -> exit.reason().toString());
+              ctx.link(byName);
+              for (var msg : mailbox) {
+                heard.add(msg);
+              }
+            });
     assertEquals(ExitReason.normal().toString(), next());
     assertTrue(linking.isAlive());
   }

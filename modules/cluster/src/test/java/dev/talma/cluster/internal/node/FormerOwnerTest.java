@@ -58,12 +58,11 @@ class FormerOwnerTest {
 
   private final ActorRef<Work> colleague =
       spawn(
-          Actor.handler(
-              () ->
-                  (message, ctx) -> {
-                    heard.add("request");
-                    ctx.reply(message, "!");
-                  }));
+          Actor.handler(() ->
+              (message, ctx) -> {
+                heard.add("request");
+                ctx.reply(message, "!");
+              }));
 
   private int names;
 
@@ -97,12 +96,11 @@ class FormerOwnerTest {
     ActorRef<Work> actor = newActor();
     CompletableFuture<String> reply =
         actor.askAsync(
-            new Work(
-                (work, ctx) -> {
-                  node.lease(false);
-                  begun.countDown();
-                  code.accept(work, ctx);
-                }),
+            new Work((work, ctx) -> {
+              node.lease(false);
+              begun.countDown();
+              code.accept(work, ctx);
+            }),
             LONG);
     assertTrue(begun.await(50, TimeUnit.SECONDS));
     node.remove();
@@ -159,18 +157,16 @@ class FormerOwnerTest {
     CompletableFuture<String> reply =
         newActor()
             .askAsync(
-                new Work(
-                    (_, ctx) -> {
-                      ActorRef<Work> child = ctx.spawn(worker());
-                      child.send(
-                          new Work(
-                              (_, _) -> {
-                                children.add(child);
-                                awaitCalmly(removed);
-                                listener.send("old");
-                              }));
-                      awaitCalmly(removed);
-                    }),
+                new Work((_, ctx) -> {
+                  ActorRef<Work> child = ctx.spawn(worker());
+                  child.send(
+                      new Work((_, _) -> {
+                        children.add(child);
+                        awaitCalmly(removed);
+                        listener.send("old");
+                      }));
+                  awaitCalmly(removed);
+                }),
                 LONG);
     ActorRef<Work> child = children.poll(50, TimeUnit.SECONDS);
     node.lease(false);
@@ -207,14 +203,13 @@ class FormerOwnerTest {
     CompletableFuture<String> reply =
         newActor()
             .askAsync(
-                new Work(
-                    (work, ctx) -> {
-                      node.lease(false);
-                      begun.countDown();
-                      listener.send("first");
-                      listener.send("second");
-                      ctx.reply(work, "done");
-                    }),
+                new Work((work, ctx) -> {
+                  node.lease(false);
+                  begun.countDown();
+                  listener.send("first");
+                  listener.send("second");
+                  ctx.reply(work, "done");
+                }),
                 LONG);
     assertTrue(begun.await(50, TimeUnit.SECONDS));
     assertNothingHeard();
@@ -231,15 +226,14 @@ class FormerOwnerTest {
     String reply =
         newActor()
             .ask(
-                new Work(
-                    (work, ctx) -> {
-                      node.lease(false);
-                      assertThrows(
-                          AskTimeoutException.class,
-                          () -> colleague.ask(request(), Duration.ofMillis(20)));
-                      node.lease(true);
-                      ctx.reply(work, "in time");
-                    }),
+                new Work((work, ctx) -> {
+                  node.lease(false);
+                  assertThrows(
+                      AskTimeoutException.class,
+                      () -> colleague.ask(request(), Duration.ofMillis(20)));
+                  node.lease(true);
+                  ctx.reply(work, "in time");
+                }),
                 LONG);
     assertEquals("in time", reply);
   }
@@ -274,11 +268,10 @@ class FormerOwnerTest {
     CountDownLatch begun = new CountDownLatch(1);
     ActorRef<Work> actor = newActor();
     actor.send(
-        new Work(
-            (_, _) -> {
-              begun.countDown();
-              awaitCalmly(removed);
-            }));
+        new Work((_, _) -> {
+          begun.countDown();
+          awaitCalmly(removed);
+        }));
     assertTrue(begun.await(50, TimeUnit.SECONDS));
     node.remove();
     CompletableFuture<String> reply =

@@ -88,11 +88,10 @@ class LateLinkTest {
     ActorRef<String> here =
         node.gateway()
             .local()
-            .spawn(
-                (mailbox, ctx) -> {
-                  ctx.link(far);
-                  for (var _ : mailbox) {}
-                });
+            .spawn((mailbox, ctx) -> {
+              ctx.link(far);
+              for (var _ : mailbox) {}
+            });
     Await.until("the link is sent", () -> !session.taken().isEmpty());
     link.channel().onSessionEnded(session, List.of());
     here.stop();

@@ -55,11 +55,10 @@ class ManyLinksTest {
     Thread thread =
         Thread.ofPlatform()
             .uncaughtExceptionHandler((_, failure) -> failed.set(failure))
-            .start(
-                () -> {
-                  Thread.currentThread().interrupt(); // like the thread of a killed actor
-                  telling.accept(linked);
-                });
+            .start(() -> {
+              Thread.currentThread().interrupt(); // like the thread of a killed actor
+              telling.accept(linked);
+            });
     long end = System.nanoTime() + LONG.toNanos();
     while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
       assertTrue(System.nanoTime() - end < 0, "the thread does not wait");

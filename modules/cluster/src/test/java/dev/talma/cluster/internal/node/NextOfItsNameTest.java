@@ -72,14 +72,13 @@ class NextOfItsNameTest {
     // This linked actor gets the report of the crash first, and delays the reports to all other
     // actors.
     Carrier linked =
-        new Carrier(
-            _ -> {
-              try {
-                open.await();
-              } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        new Carrier(_ -> {
+          try {
+            open.await();
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     ActorRef<?> other = node.gateway().ref("/linked", linked).ref();
     assertTrue(
         node.gateway()

@@ -89,10 +89,9 @@ class RenewalsTest {
               .map(frame -> MessageFrameCodec.read(link, ByteInput.of(frame.bytes())))
               .filter(MessageFrameCodec.Arrival.OfNodeMessage.class::isInstance)
               .map(arrival -> ((MessageFrameCodec.Arrival.OfNodeMessage) arrival).nodeMessage())
-              .filter(
-                  nodeMessage ->
-                      nodeMessage instanceof NodeMessage.Watch
-                          || nodeMessage instanceof NodeMessage.Unwatch)
+              .filter(nodeMessage ->
+                  nodeMessage instanceof NodeMessage.Watch
+                      || nodeMessage instanceof NodeMessage.Unwatch)
               .toList();
       RemoteTarget target = node.actors().route(handle).target();
       assertEquals(

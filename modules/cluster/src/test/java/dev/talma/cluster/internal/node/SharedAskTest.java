@@ -101,26 +101,24 @@ class SharedAskTest {
     return gateway
         .<Quiz>ref(
             "/far",
-            new Carrier(
-                envelope -> {
-                  if (atOnce) {
-                    encoder.send(link, envelope, far(true), target);
-                  }
-                  envelopes.add(envelope);
-                }))
+            new Carrier(envelope -> {
+              if (atOnce) {
+                encoder.send(link, envelope, far(true), target);
+              }
+              envelopes.add(envelope);
+            }))
         .ref();
   }
 
   /// {@return an actor that defers its reply}
   private ActorRef<Quiz> near() {
     Actor<Quiz> keeper =
-        Actor.handler(
-            () ->
-                (message, ctx) -> {
-                  if (message instanceof Quiz.Question question) {
-                    rights.add(ctx.deferReply(question));
-                  }
-                });
+        Actor.handler(() ->
+            (message, ctx) -> {
+              if (message instanceof Quiz.Question question) {
+                rights.add(ctx.deferReply(question));
+              }
+            });
     return gateway.local().spawn(keeper);
   }
 

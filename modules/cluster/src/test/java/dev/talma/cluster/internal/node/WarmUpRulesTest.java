@@ -68,13 +68,12 @@ class WarmUpRulesTest {
     var hasStarted = new CountDownLatch(1);
     var thread = new CompletableFuture<Thread>();
     var late =
-        new FutureTask<>(
-            () -> {
-              thread.complete(Thread.currentThread());
-              hasStarted.await();
-              WarmUpCluster.neededBy(HOST, true).getFirst().run();
-              return "finished";
-            });
+        new FutureTask<>(() -> {
+          thread.complete(Thread.currentThread());
+          hasStarted.await();
+          WarmUpCluster.neededBy(HOST, true).getFirst().run();
+          return "finished";
+        });
     WarmUp.before(SYSTEM, List.of(late::run), () -> true);
     hasStarted.countDown();
     thread.join().join();

@@ -121,14 +121,13 @@ class WatchesByNameTest {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     var _ =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    ended.complete(ref.awaitTermination(LONG));
-                  } catch (InterruptedException e) {
-                    ended.completeExceptionally(e);
-                  }
-                });
+            .start(() -> {
+              try {
+                ended.complete(ref.awaitTermination(LONG));
+              } catch (InterruptedException e) {
+                ended.completeExceptionally(e);
+              }
+            });
     return ended;
   }
 
@@ -305,10 +304,9 @@ class WatchesByNameTest {
           "the actor was told to move",
           () ->
               leaver.snapshot().children().stream()
-                  .anyMatch(
-                      each ->
-                          each.path().equals("/job:" + name)
-                              && each.state() == ActorSnapshot.State.STOPPING));
+                  .anyMatch(each ->
+                      each.path().equals("/job:" + name)
+                          && each.state() == ActorSnapshot.State.STOPPING));
       await("the new node watches the actor", () -> watchedAt(cluster.node(0)) == 1);
       leaver.find("/job:" + name).orElseThrow().kill();
       assertEquals("Killed", next());

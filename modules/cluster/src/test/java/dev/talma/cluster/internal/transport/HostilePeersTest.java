@@ -246,17 +246,16 @@ final class HostilePeersTest {
       }
       var talker =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      while (session.isOpen()) {
-                        raw.send(WireFormat.PONG, new byte[0]);
-                        java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
-                      }
-                    } catch (java.io.IOException e) {
-                      // the connection was closed
-                    }
-                  });
+              .start(() -> {
+                try {
+                  while (session.isOpen()) {
+                    raw.send(WireFormat.PONG, new byte[0]);
+                    java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
+                  }
+                } catch (java.io.IOException e) {
+                  // the connection was closed
+                }
+              });
       String why = a.ears().nextClosed();
       assertTrue(why.startsWith("the peer has read nothing for"), why);
       talker.join();

@@ -157,14 +157,13 @@ final class RaceTest {
     for (int t = 0; t < senders; t++) {
       var builder = t % 2 == 0 ? Thread.ofVirtual() : Thread.ofPlatform();
       threads.add(
-          builder.start(
-              () -> {
-                for (int i = 0; i < each; i++) {
-                  if (a.ears().offer(session, TestFrame.of("x")) == Offer.ACCEPTED) {
-                    accepted.incrementAndGet();
-                  }
-                }
-              }));
+          builder.start(() -> {
+            for (int i = 0; i < each; i++) {
+              if (a.ears().offer(session, TestFrame.of("x")) == Offer.ACCEPTED) {
+                accepted.incrementAndGet();
+              }
+            }
+          }));
     }
     for (Thread thread : threads) {
       thread.join();

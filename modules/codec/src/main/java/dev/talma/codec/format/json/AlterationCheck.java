@@ -36,12 +36,11 @@ final class AlterationCheck {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     restored.addAll(afterLoad.alterations().keySet());
-    found.forEach(
-        (at, actual) -> {
-          if (!restored.contains(at)) {
-            throw new IllegalArgumentException(
-                kind.refusal("A load would alter it: " + at.describe(actual)).getMessage());
-          }
-        });
+    found.forEach((at, actual) -> {
+      if (!restored.contains(at)) {
+        throw new IllegalArgumentException(
+            kind.refusal("A load would alter it: " + at.describe(actual)).getMessage());
+      }
+    });
   }
 }

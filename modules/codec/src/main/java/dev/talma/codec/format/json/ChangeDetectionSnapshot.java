@@ -91,12 +91,11 @@ record ChangeDetectionSnapshot(
     }
     // With the former copy, the pass would treat a shared record as immutable.
     ChangeDetectionSnapshot snapshot = of(kind, next, null, new Copier.Pass(records));
-    uncopied.forEach(
-        (record, before) -> {
-          if (snapshot.uncopied.containsKey(record) && before.hasChanged()) {
-            throw new IllegalArgumentException(kind.refusal(before.problem()).getMessage());
-          }
-        });
+    uncopied.forEach((record, before) -> {
+      if (snapshot.uncopied.containsKey(record) && before.hasChanged()) {
+        throw new IllegalArgumentException(kind.refusal(before.problem()).getMessage());
+      }
+    });
     return snapshot;
   }
 

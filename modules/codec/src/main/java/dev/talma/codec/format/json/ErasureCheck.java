@@ -67,10 +67,9 @@ final class ErasureCheck {
   /// Whether the lacking fields get the same values if the erased values were never stored.
   private boolean areIndependent(List<Integer> lacking, List<Integer> erased) {
     return trial(place -> erased.contains(place) ? result(place) : argument(place))
-        .filter(
-            other ->
-                lacking.stream()
-                    .allMatch(it -> Objects.deepEquals(result(it), converter.component(other, it))))
+        .filter(other ->
+            lacking.stream()
+                .allMatch(it -> Objects.deepEquals(result(it), converter.component(other, it))))
         .isPresent();
   }
 

@@ -17,13 +17,12 @@ final class JsonAlignment {
       pairs.accept(before, after);
       before
           .fields()
-          .forEach(
-              (name, field) -> {
-                JsonNode counterpart = after.fields().get(name);
-                if (counterpart != null) {
-                  forEachPair(field, counterpart, pairs);
-                }
-              });
+          .forEach((name, field) -> {
+            JsonNode counterpart = after.fields().get(name);
+            if (counterpart != null) {
+              forEachPair(field, counterpart, pairs);
+            }
+          });
     } else if (stored instanceof Items(List<JsonNode> before)
         && written instanceof Items(List<JsonNode> after)) {
       forEachElement(before, after, pairs);

@@ -94,13 +94,9 @@ final class SchemaCompatibility {
             ? Optional.empty()
             : new SchemaCompatibility(types, Subject.STATE, Set.of(), visitor)
                 .find(storedState, state.get(), STATE);
-    return problem.or(
-        () ->
-            new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), visitor)
-                .find(
-                    get(all, ActorTypeStoredSchema.MESSAGES),
-                    messages,
-                    "The type of the messages"));
+    return problem.or(() ->
+        new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), visitor)
+            .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, "The type of the messages"));
   }
 
   /// {@return a sentence that names a class or enum constant which the messages of an older schema
@@ -141,19 +137,15 @@ final class SchemaCompatibility {
       case MapType(_, JavaType key, JavaType value) ->
           part(was, ActorTypeStoredSchema.MAP)
               .map(SchemaCompatibility::items)
-              .map(
-                  both ->
-                      key(both.getFirst(), key, "A key of " + lower(what))
-                          .or(() -> find(both.getLast(), value, "A value of " + lower(what))))
+              .map(both ->
+                  key(both.getFirst(), key, "A key of " + lower(what))
+                      .or(() -> find(both.getLast(), value, "A value of " + lower(what))))
               .orElseGet(() -> differ(was, is, what));
       case OptionalType(_, JavaType value) ->
           part(was, ActorTypeStoredSchema.OPTIONAL)
               .map(it -> find(it, value, what))
-              .orElseGet(
-                  () ->
-                      value instanceof OptionalType
-                          ? differ(was, is, what)
-                          : find(was, value, what));
+              .orElseGet(() ->
+                  value instanceof OptionalType ? differ(was, is, what) : find(was, value, what));
       case RefType(Class<?> protocol) ->
           part(was, ActorTypeStoredSchema.ACTOR)
                   .filter(new Text(TypeNormalizer.simple(TypeNormalizer.name(protocol)))::equals)
@@ -163,11 +155,10 @@ final class SchemaCompatibility {
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           part(was, ActorTypeStoredSchema.CONVERTED)
               .map(SchemaCompatibility::items)
-              .map(
-                  both ->
-                      both.getFirst().equals(new Text(conversion.name()))
-                          ? find(both.getLast(), substitute, what)
-                          : differ(was, is, what))
+              .map(both ->
+                  both.getFirst().equals(new Text(conversion.name()))
+                      ? find(both.getLast(), substitute, what)
+                      : differ(was, is, what))
               .orElseGet(
                   () -> conversion.isJson ? differ(was, is, what) : find(was, substitute, what));
       case NamedType(LocalTypeDescriptor descriptor) ->
@@ -243,10 +234,9 @@ final class SchemaCompatibility {
     return record.components().stream()
         .filter(each -> !each.isNullable() && nullable.contains(each.name()))
         .findFirst()
-        .map(
-            each ->
-                "Field %s of %s can be null in the stored data, and its type forbids null now. Keep it nullable, or give it another name"
-                    .formatted(each.name(), simple(name)));
+        .map(each ->
+            "Field %s of %s can be null in the stored data, and its type forbids null now. Keep it nullable, or give it another name"
+                .formatted(each.name(), simple(name)));
   }
 
   private Optional<String> reply(String name, Map<String, JsonNode> was, LocalRecord record) {

@@ -94,11 +94,10 @@ public final class SchemaFileContent {
     }
     return json.history(schemas)
         .problem()
-        .map(
-            it ->
-                ("a store with data of version %d would refuse the classes. %s. If that version was"
-                        + " never deployed, delete it from the file")
-                    .formatted(numbers.get(it.schema()), it.sentence()));
+        .map(it ->
+            ("a store with data of version %d would refuse the classes. %s. If that version was"
+                    + " never deployed, delete it from the file")
+                .formatted(numbers.get(it.schema()), it.sentence()));
   }
 
   /// Compares new classes with the latest version alone. So a removal is reported once, and classes

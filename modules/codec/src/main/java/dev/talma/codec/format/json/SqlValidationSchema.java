@@ -189,11 +189,10 @@ public final class SqlValidationSchema {
     List<List<String>> constructors =
         record.constructors().stream()
             .filter(each -> !each.isGuess())
-            .map(
-                each ->
-                    OmittedFields.needs(record, each).stream()
-                        .map(place -> components.get(place).name())
-                        .toList())
+            .map(each ->
+                OmittedFields.needs(record, each).stream()
+                    .map(place -> components.get(place).name())
+                    .toList())
             .sorted(Comparator.comparingInt(names -> -names.size()))
             .toList();
     List<String> needs = new ArrayList<>(constructors.getFirst());

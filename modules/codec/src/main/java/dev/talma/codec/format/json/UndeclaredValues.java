@@ -52,14 +52,13 @@ public final class UndeclaredValues {
           "A node with an older release of Talma cannot read such a value. Upgrade all nodes first");
     }
     Map<String, JsonNode> all = new LinkedHashMap<>();
-    values.forEach(
-        (role, value) -> {
-          Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-          Map<String, JsonNode> fields = new LinkedHashMap<>();
-          fields.put(CLASS, new Text(TypeNormalizer.name(type)));
-          fields.put(VALUE, JsonText.parse(codec(type).values.write(value)));
-          all.put(role, new Fields(fields));
-        });
+    values.forEach((role, value) -> {
+      Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
+      Map<String, JsonNode> fields = new LinkedHashMap<>();
+      fields.put(CLASS, new Text(TypeNormalizer.name(type)));
+      fields.put(VALUE, JsonText.parse(codec(type).values.write(value)));
+      all.put(role, new Fields(fields));
+    });
     return line(new Fields(all));
   }
 
@@ -116,14 +115,13 @@ public final class UndeclaredValues {
   /// owner, and those that share an outermost class with one of them, or with the former class.
   private Optional<Class<?>> find(String name) {
     return load(name)
-        .or(
-            () ->
-                Stream.concat(declared.classes(), load(name.replaceFirst("\\$.*", "")).stream())
-                    .map(Class::getNestHost)
-                    .distinct()
-                    .<Class<?>>flatMap(host -> Stream.of(host.getNestMembers()))
-                    .filter(it -> TypeNormalizer.name(it).equals(name))
-                    .findFirst());
+        .or(() ->
+            Stream.concat(declared.classes(), load(name.replaceFirst("\\$.*", "")).stream())
+                .map(Class::getNestHost)
+                .distinct()
+                .<Class<?>>flatMap(host -> Stream.of(host.getNestMembers()))
+                .filter(it -> TypeNormalizer.name(it).equals(name))
+                .findFirst());
   }
 
   private Optional<Class<?>> load(String name) {

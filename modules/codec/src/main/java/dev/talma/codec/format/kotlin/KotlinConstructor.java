@@ -81,10 +81,9 @@ final class KotlinConstructor {
     return candidates(kotlin)
         .filter(it -> descriptor.startsWith("(" + descriptor(it) + ")"))
         .findFirst()
-        .orElseThrow(
-            () ->
-                OptionalLibraryReflection.unreachable(
-                    kotlin.type, new NoSuchMethodException(descriptor)));
+        .orElseThrow(() ->
+            OptionalLibraryReflection.unreachable(
+                kotlin.type, new NoSuchMethodException(descriptor)));
   }
 
   private static Executable findWithDefaults(KotlinClass kotlin, Executable plain, int count) {
@@ -93,18 +92,14 @@ final class KotlinConstructor {
     return candidates(kotlin)
         .filter(it -> it.getParameterCount() == count + masks.length() + 1)
         .filter(it -> descriptor(it).endsWith(masks + MARKER))
-        .filter(
-            it ->
-                IntStream.range(0, count)
-                    .allMatch(
-                        i ->
-                            it.getParameterTypes()[i] == types[i]
-                                || isValue(it.getParameterTypes()[i])))
+        .filter(it ->
+            IntStream.range(0, count)
+                .allMatch(i ->
+                    it.getParameterTypes()[i] == types[i] || isValue(it.getParameterTypes()[i])))
         .findFirst()
-        .orElseThrow(
-            () ->
-                OptionalLibraryReflection.unreachable(
-                    kotlin.type, new NoSuchMethodException("default values")));
+        .orElseThrow(() ->
+            OptionalLibraryReflection.unreachable(
+                kotlin.type, new NoSuchMethodException("default values")));
   }
 
   private static boolean isValue(Class<?> type) {

@@ -41,11 +41,10 @@ final class KotlinProperty {
     this.declared =
         owner
             .property(field.getName())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "The property %s of %s has a delegate, which can neither be sent nor stored. Make it a plain property, or write @delegate:Transient before it"
-                            .formatted(field.getName().split("\\$")[0], owner.type.getName())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "The property %s of %s has a delegate, which can neither be sent nor stored. Make it a plain property, or write @delegate:Transient before it"
+                        .formatted(field.getName().split("\\$")[0], owner.type.getName())));
     this.collections = new KotlinCollections(field.getGenericType(), declared.nullableElements());
     this.boxing =
         owner
@@ -53,12 +52,11 @@ final class KotlinProperty {
             .filter(it -> it != field.getType())
             .flatMap(KotlinClass::of)
             .filter(KotlinClass::isValue)
-            .map(
-                it ->
-                    new Boxing(
-                        it.type,
-                        OptionalLibraryReflection.method(it.type, "box-impl", field.getType()),
-                        OptionalLibraryReflection.method(it.type, "unbox-impl")))
+            .map(it ->
+                new Boxing(
+                    it.type,
+                    OptionalLibraryReflection.method(it.type, "box-impl", field.getType()),
+                    OptionalLibraryReflection.method(it.type, "unbox-impl")))
             .orElse(null);
   }
 
@@ -95,10 +93,8 @@ final class KotlinProperty {
 
   private static boolean hasGetter(Field field) {
     return Stream.of(field.getDeclaringClass().getDeclaredMethods())
-        .anyMatch(
-            it ->
-                !Modifier.isFinal(it.getModifiers())
-                    && OptionalLibraryReflection.isGetter(it, field));
+        .anyMatch(it ->
+            !Modifier.isFinal(it.getModifiers()) && OptionalLibraryReflection.isGetter(it, field));
   }
 
   String name() {

@@ -126,12 +126,11 @@ final class ConstructorAnalyzer {
     boolean fits =
         places.size() == constructor.parameterCount()
             && IntStream.range(0, places.size())
-                .allMatch(
-                    i ->
-                        passed.get(places.get(i)) == i
-                            && canonical
-                                .parameterType(places.get(i))
-                                .equals(constructor.parameterType(i)));
+                .allMatch(i ->
+                    passed.get(places.get(i)) == i
+                        && canonical
+                            .parameterType(places.get(i))
+                            .equals(constructor.parameterType(i)));
     return fits ? Optional.of(new Finding(places, false)) : Optional.empty();
   }
 
@@ -210,11 +209,8 @@ final class ConstructorAnalyzer {
   private boolean hasName(MethodTypeDesc constructor, int parameter, String name) {
     int slot = slots(constructor).get(parameter);
     return code(constructor).stream()
-        .anyMatch(
-            each ->
-                each instanceof LocalVariable it
-                    && it.slot() == slot
-                    && it.name().equalsString(name));
+        .anyMatch(each ->
+            each instanceof LocalVariable it && it.slot() == slot && it.name().equalsString(name));
   }
 
   private List<CodeElement> code(MethodTypeDesc constructor) {

@@ -49,10 +49,8 @@ public final class KotlinClass {
         @Override
         protected Optional<KotlinClass> computeValue(Class<?> type) {
           return OptionalLibraryReflection.annotation(type, "kotlin.Metadata")
-              .filter(
-                  it ->
-                      OptionalLibraryReflection.element(it, "k")
-                          .equals(1)) // no lambda, and no file
+              .filter(it ->
+                  OptionalLibraryReflection.element(it, "k").equals(1)) // no lambda, and no file
               .map(it -> new KotlinClass(type, it));
         }
       };

@@ -137,10 +137,9 @@ public final class UnsupportedTypeErrors {
   /// {@return the advice for a class whose superclass or interface has a converter of the program}
   static Optional<String> converterOfSupertype(Class<?> type) {
     return SubstituteConversion.registeredSupertype(type)
-        .map(
-            it ->
-                "The converter of %1$s applies only where the declared type is %1$s, and not to its subclasses. Declare the type %1$s, or call Converters.register for %2$s, too"
-                    .formatted(it.getSimpleName(), type.getSimpleName()));
+        .map(it ->
+            "The converter of %1$s applies only where the declared type is %1$s, and not to its subclasses. Declare the type %1$s, or call Converters.register for %2$s, too"
+                .formatted(it.getSimpleName(), type.getSimpleName()));
   }
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.

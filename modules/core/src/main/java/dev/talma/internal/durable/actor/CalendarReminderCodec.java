@@ -51,12 +51,9 @@ public final class CalendarReminderCodec {
     return readers().stream()
         .flatMap(reader -> reader.read(text).stream())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UnreadableStateException(
-                    "No module knows the schedule \""
-                        + text
-                        + "\". Add talma-cron to the program"));
+        .orElseThrow(() ->
+            new UnreadableStateException(
+                "No module knows the schedule \"" + text + "\". Add talma-cron to the program"));
   }
 
   private static List<Schedule.Reader> readers() {

@@ -60,11 +60,10 @@ public final class PassedOnRequests implements UnitOfWorkChangeSource {
       open = LazyCollections.writable(open);
       open.put(work, marker);
     }
-    marker.ifPresent(
-        it -> {
-          unit.put(it);
-          reminders.countMarkers(1);
-        });
+    marker.ifPresent(it -> {
+      unit.put(it);
+      reminders.countMarkers(1);
+    });
   }
 
   private String text(PassedOnRequest passed) {

@@ -105,12 +105,11 @@ final class StoredTimeoutFormat {
       int colon = text.indexOf(':');
       return translator
           .renamedConstant(text.substring(0, colon), text.substring(colon + 1))
-          .orElseThrow(
-              () ->
-                  new UnreadableStateException(
-                      "A stored timeout of the type \"%s\" has the constant %s, which the program lacks"
-                          .formatted(type.name(), text.replace(':', '.')),
-                      missing));
+          .orElseThrow(() ->
+              new UnreadableStateException(
+                  "A stored timeout of the type \"%s\" has the constant %s, which the program lacks"
+                      .formatted(type.name(), text.replace(':', '.')),
+                  missing));
     }
   }
 }

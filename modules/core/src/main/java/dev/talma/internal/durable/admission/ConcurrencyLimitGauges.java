@@ -30,18 +30,16 @@ public final class ConcurrencyLimitGauges {
   public static void publish(Problems problems, List<Bound> bounds) {
     bounds.stream()
         .collect(Collectors.groupingBy(Bound::type))
-        .forEach(
-            (type, own) -> {
-              BY_REASON.forEach(
-                  (reason, gauge) ->
-                      problems.publish(
-                          gauge,
-                          type,
-                          own.stream()
-                              .filter(it -> it.reason() == reason)
-                              .mapToDouble(it -> (double) it.limit())
-                              .sum()));
-              problems.publish(WAITING, type, own.stream().mapToInt(Bound::waiting).sum());
-            });
+        .forEach((type, own) -> {
+          BY_REASON.forEach((reason, gauge) ->
+              problems.publish(
+                  gauge,
+                  type,
+                  own.stream()
+                      .filter(it -> it.reason() == reason)
+                      .mapToDouble(it -> (double) it.limit())
+                      .sum()));
+          problems.publish(WAITING, type, own.stream().mapToInt(Bound::waiting).sum());
+        });
   }
 }

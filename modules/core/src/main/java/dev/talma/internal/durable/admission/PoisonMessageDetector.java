@@ -100,17 +100,16 @@ final class PoisonMessageDetector {
     dead.clear();
     deaths.clear();
     boolean isShared = admission.writer.capabilities.store().isShared();
-    marks.forEach(
-        (key, value) -> {
-          if (marked.containsKey(key) || unwritten.containsKey(key) || key.equals(process)) {
-            return;
-          }
-          if (!key.startsWith(PROCESS)) {
-            deaths.put(key, value);
-          } else if (!isShared || readAt - value > DEAD_MILLIS) {
-            dead.add(key);
-          }
-        });
+    marks.forEach((key, value) -> {
+      if (marked.containsKey(key) || unwritten.containsKey(key) || key.equals(process)) {
+        return;
+      }
+      if (!key.startsWith(PROCESS)) {
+        deaths.put(key, value);
+      } else if (!isShared || readAt - value > DEAD_MILLIS) {
+        dead.add(key);
+      }
+    });
   }
 
   private synchronized void lower(Map<String, Long> marks) {
@@ -123,11 +122,10 @@ final class PoisonMessageDetector {
     if (nextWrite == null || nextWrite.isDone()) {
       Map<String, Long> batch = new HashMap<>(); // a repeated call has the earlier changes, too
       nextWrite =
-          call(
-              store -> {
-                batch.putAll(takeUnwritten());
-                store.write(type, batch);
-              });
+          call(store -> {
+            batch.putAll(takeUnwritten());
+            store.write(type, batch);
+          });
     }
     return nextWrite;
   }

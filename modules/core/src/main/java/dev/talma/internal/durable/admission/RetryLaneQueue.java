@@ -130,18 +130,17 @@ final class RetryLaneQueue {
       withdraw(overdue.getFirst().key);
     }
     List<Runnable> due = new ArrayList<>(0);
-    lanes.forEach(
-        (number, lane) -> {
-          while (!lane.isEmpty()
-              && (running + invited.size() < width(rule, number)
-                  || timeLeft(rule, lane.getFirst(), now) <= 0)) {
-            Ticket next = lane.removeFirst();
-            next.isExcused = timeLeft(rule, next, now) <= 0;
-            next.invitedAt = now;
-            invited.add(next);
-            due.add(next.invite);
-          }
-        });
+    lanes.forEach((number, lane) -> {
+      while (!lane.isEmpty()
+          && (running + invited.size() < width(rule, number)
+              || timeLeft(rule, lane.getFirst(), now) <= 0)) {
+        Ticket next = lane.removeFirst();
+        next.isExcused = timeLeft(rule, next, now) <= 0;
+        next.invitedAt = now;
+        invited.add(next);
+        due.add(next.invite);
+      }
+    });
     return due;
   }
 

@@ -146,10 +146,9 @@ final class RetryLaneScheduler implements RetryGate {
             ? "give the type withRetryLanes(RetryLanes.off())"
             : "set talma.default-retry-lanes=false";
     return bound()
-        .map(
-            _ ->
-                "%s. To turn the lanes off, %s. To bound the calls of a workflow's step, use a Limit. To start the waiting retries now, run: talma retries release %s"
-                    .formatted(successes(), setting, type));
+        .map(_ ->
+            "%s. To turn the lanes off, %s. To bound the calls of a workflow's step, use a Limit. To start the waiting retries now, run: talma retries release %s"
+                .formatted(successes(), setting, type));
   }
 
   private synchronized String successes() {

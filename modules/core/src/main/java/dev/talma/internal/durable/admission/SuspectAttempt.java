@@ -89,12 +89,11 @@ final class SuspectAttempt {
     LoggerFactory.getLogger("dev.talma")
         .warn("The process has ended several times while it ran {}, which now runs alone", this);
     long begin = admission.clock.nanoTime();
-    return await(
-        () ->
-            mustStart()
-                || pause()
-                || !gate.isRunning()
-                || admission.clock.nanoTime() - begin > DRAIN_NANOS);
+    return await(() ->
+        mustStart()
+            || pause()
+            || !gate.isRunning()
+            || admission.clock.nanoTime() - begin > DRAIN_NANOS);
   }
 
   private boolean mustStart() {
@@ -194,15 +193,14 @@ final class SuspectAttempt {
   /// A store that rejects the marks keeps no item from running.
   private boolean await(CompletableFuture<?> call) {
     return call.isDone()
-        || await(
-            () -> {
-              try {
-                Object _ = call.get(AdmissionControl.TICK_NANOS, TimeUnit.NANOSECONDS);
-              } catch (ExecutionException | TimeoutException _) {
-                // the result says which of the two it is
-              }
-              return call.isDone();
-            });
+        || await(() -> {
+          try {
+            Object _ = call.get(AdmissionControl.TICK_NANOS, TimeUnit.NANOSECONDS);
+          } catch (ExecutionException | TimeoutException _) {
+            // the result says which of the two it is
+          }
+          return call.isDone();
+        });
   }
 
   /// {@return false if the item is gone before the wait is over}

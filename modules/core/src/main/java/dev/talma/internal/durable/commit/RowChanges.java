@@ -124,31 +124,29 @@ public final class RowChanges {
 
   /// Adds later changes, which stay as they are.
   public void append(RowChanges later) {
-    later.maps.forEach(
-        (map, changes) -> {
-          OfMap own = of(map);
-          if (changes.clearing != null) {
-            own.writes.clear();
-            own.clearing = changes.clearing;
-          }
-          own.writes.putAll(changes.writes);
-        });
+    later.maps.forEach((map, changes) -> {
+      OfMap own = of(map);
+      if (changes.clearing != null) {
+        own.writes.clear();
+        own.clearing = changes.clearing;
+      }
+      own.writes.putAll(changes.writes);
+    });
   }
 
   /// Removes changes that were [appended][#append] and are stored now, unless later ones have
   /// replaced them.
   public void forget(RowChanges stored) {
-    stored.maps.forEach(
-        (map, changes) -> {
-          OfMap own = of(map);
-          changes.writes.forEach(own.writes::remove);
-          if (own.clearing == changes.clearing) {
-            own.clearing = null;
-          }
-          if (own.clearing == null && own.writes.isEmpty()) {
-            maps.remove(map);
-          }
-        });
+    stored.maps.forEach((map, changes) -> {
+      OfMap own = of(map);
+      changes.writes.forEach(own.writes::remove);
+      if (own.clearing == changes.clearing) {
+        own.clearing = null;
+      }
+      if (own.clearing == null && own.writes.isEmpty()) {
+        maps.remove(map);
+      }
+    });
   }
 
   /// Whether these changes decide on a key, so that [#get] has its value.
@@ -192,15 +190,13 @@ public final class RowChanges {
   /// {@return the changes as a store gets them}
   public List<RowStore.Update> updates() {
     List<RowStore.Update> updates = new ArrayList<>(maps.size());
-    maps.forEach(
-        (map, changes) -> {
-          Map<String, String> put = LinkedHashMap.newLinkedHashMap(changes.writes.size());
-          Set<String> removed = new HashSet<>();
-          changes.writes.forEach(
-              (key, write) ->
-                  write.json.ifPresentOrElse(json -> put.put(key, json), () -> removed.add(key)));
-          updates.add(new RowStore.Update(map, changes.clearing != null, put, removed));
-        });
+    maps.forEach((map, changes) -> {
+      Map<String, String> put = LinkedHashMap.newLinkedHashMap(changes.writes.size());
+      Set<String> removed = new HashSet<>();
+      changes.writes.forEach((key, write) ->
+          write.json.ifPresentOrElse(json -> put.put(key, json), () -> removed.add(key)));
+      updates.add(new RowStore.Update(map, changes.clearing != null, put, removed));
+    });
     return updates;
   }
 }

@@ -56,12 +56,11 @@ public final class RowReader {
     synchronized (this) {
       slice = unstored.slice(first, end, limit);
     }
-    return slice.over(
-        count -> {
-          Map<String, String> rows = new HashMap<>();
-          call(store -> store.page(first, end, count)).forEach(it -> rows.put(it.key(), it.json()));
-          return rows;
-        });
+    return slice.over(count -> {
+      Map<String, String> rows = new HashMap<>();
+      call(store -> store.page(first, end, count)).forEach(it -> rows.put(it.key(), it.json()));
+      return rows;
+    });
   }
 
   /// Calls the store, and waits through an outage.

@@ -172,13 +172,12 @@ final class IndexBackfill {
       }
     }
     boolean marks = isComplete;
-    return call(
-        store -> {
-          if (marks) {
-            store.markFilled(type.name(), index.name());
-          }
-          return marks || store.isFilled(type.name(), index.name());
-        });
+    return call(store -> {
+      if (marks) {
+        store.markFilled(type.name(), index.name());
+      }
+      return marks || store.isFilled(type.name(), index.name());
+    });
   }
 
   private Set<String> keysOf(

@@ -122,11 +122,10 @@ final class StuckWorkMonitor {
     Set<String> own = Set.copyOf(types);
     try {
       Optional<Findings> found =
-          call(
-              admin -> {
-                admission.queueStatus.followReleases();
-                return new Findings(backlog(admin, own, now.minus(OVERDUE)), admin.requested());
-              });
+          call(admin -> {
+            admission.queueStatus.followReleases();
+            return new Findings(backlog(admin, own, now.minus(OVERDUE)), admin.requested());
+          });
       writer.storeHealth.answered();
       if (found.isPresent() && !host.isClosing()) {
         parked.update(found.get().backlog.parked(), now);
@@ -160,12 +159,11 @@ final class StuckWorkMonitor {
   private StoreAdmin.Backlog backlog(StoreAdmin admin, Set<String> own, Instant deadline) {
     StoreAdmin.Backlog all = admin.backlog(own, deadline);
     Map<String, Long> late = new HashMap<>(all.overdue());
-    late.replaceAll(
-        (type, count) ->
-            JobType.timeLimitOf(host.type(type))
-                .map(limit -> admin.backlog(Set.of(type), deadline.minusNanos(Nanos.of(limit))))
-                .map(it -> it.overdue().getOrDefault(type, 0L))
-                .orElse(count));
+    late.replaceAll((type, count) ->
+        JobType.timeLimitOf(host.type(type))
+            .map(limit -> admin.backlog(Set.of(type), deadline.minusNanos(Nanos.of(limit))))
+            .map(it -> it.overdue().getOrDefault(type, 0L))
+            .orElse(count));
     return new StoreAdmin.Backlog(all.parked(), late, all.stuck());
   }
 
@@ -221,11 +219,10 @@ final class StuckWorkMonitor {
     if (!host.isClosing() && call(admin -> admin.remove(wanted)).orElse(false)) {
       String refusal = host.carryOut(wanted);
       var _ =
-          call(
-              admin -> {
-                admin.answer(wanted, refusal);
-                return true;
-              });
+          call(admin -> {
+            admin.answer(wanted, refusal);
+            return true;
+          });
     }
   }
 

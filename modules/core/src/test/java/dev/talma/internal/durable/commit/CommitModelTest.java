@@ -32,11 +32,10 @@ class CommitModelTest {
   @Test
   void outputsLeaveOnceAndInOrderAfterTheirCommit() {
     Set<Class<?>> seen = new HashSet<>();
-    simulate(
-        command -> {
-          seen.add(command.getClass());
-          return List.of(command);
-        });
+    simulate(command -> {
+      seen.add(command.getClass());
+      return List.of(command);
+    });
     assertEquals(Set.of(CommitMachineCommand.class.getPermittedSubclasses()), seen);
   }
 

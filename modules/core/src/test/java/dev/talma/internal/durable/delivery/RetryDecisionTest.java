@@ -22,10 +22,9 @@ class RetryDecisionTest {
   void defaultIsFiveAttemptsWithinFifteenSeconds() {
     List<RetryDecision> fates =
         IntStream.range(0, 5)
-            .mapToObj(
-                before ->
-                    RetryDecision.of(
-                        RetryDecision.Cause.PROGRAM, before, 0, Retries.standard(), random))
+            .mapToObj(before ->
+                RetryDecision.of(
+                    RetryDecision.Cause.PROGRAM, before, 0, Retries.standard(), random))
             .toList();
     assertEquals(
         List.of(

@@ -73,25 +73,22 @@ public final class MemoryActionLog implements ActionLog {
   @Override
   public void settle(Entry entry, Optional<String> refusal) {
     var _ =
-        calls.call(
-            () ->
-                Optional.ofNullable(
-                    all.computeIfPresent(
-                        entry.id(),
-                        (_, it) ->
-                            it.entry.actor().equals(entry.actor()) ? it.settled(refusal) : it)));
+        calls.call(() ->
+            Optional.ofNullable(
+                all.computeIfPresent(
+                    entry.id(),
+                    (_, it) -> it.entry.actor().equals(entry.actor()) ? it.settled(refusal) : it)));
   }
 
   @Override
   public List<Entry> last(Optional<ActorId> actor, int limit) {
     Set<ActorId> names = actor.map(it -> Set.of(it, ActionLog.erased(it))).orElse(Set.of());
-    return calls.call(
-        () ->
-            all.reversed().values().stream()
-                .map(Kept::entry)
-                .filter(it -> names.isEmpty() || names.contains(it.actor()))
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        all.reversed().values().stream()
+            .map(Kept::entry)
+            .filter(it -> names.isEmpty() || names.contains(it.actor()))
+            .limit(limit)
+            .toList());
   }
 
   boolean hasTexts(ActorId actor) {
@@ -110,9 +107,8 @@ public final class MemoryActionLog implements ActionLog {
             !it.instance().isEmpty()
                 && Optional.ofNullable(actors.get(it.actor()))
                     .map(rows -> rows.state)
-                    .filter(
-                        state ->
-                            owners.isOwner(it.actor().type(), state, it.instance()).orElse(true))
+                    .filter(state ->
+                        owners.isOwner(it.actor().type(), state, it.instance()).orElse(true))
                     .isPresent();
     all.values()
         .removeIf(

@@ -178,9 +178,8 @@ public final class MemoryActorData {
     remarks.journal().ifPresent(this::apply);
     remarks
         .keys()
-        .forEach(
-            (index, all) ->
-                keys.put(index, new MemoryIndexes.Keys(all, epoch, OptionalLong.empty())));
+        .forEach((index, all) ->
+            keys.put(index, new MemoryIndexes.Keys(all, epoch, OptionalLong.empty())));
   }
 
   private void apply(JournalChange change) {

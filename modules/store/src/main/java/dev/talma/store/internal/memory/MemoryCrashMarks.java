@@ -23,11 +23,10 @@ public final class MemoryCrashMarks implements CrashMarks {
   @Override
   public void write(String type, Map<String, Long> marks) {
     boolean _ =
-        calls.call(
-            () -> {
-              Map<String, Long> all = byType.computeIfAbsent(type, _ -> new HashMap<>());
-              all.putAll(marks);
-              return all.values().removeIf(value -> value == 0);
-            });
+        calls.call(() -> {
+          Map<String, Long> all = byType.computeIfAbsent(type, _ -> new HashMap<>());
+          all.putAll(marks);
+          return all.values().removeIf(value -> value == 0);
+        });
   }
 }

@@ -100,12 +100,11 @@ public record MemoryErasure(
             .filter(it -> !isOwnParkedMessage(it))
             .map(StoredFailure::owner)
             .collect(Collectors.toSet());
-    entries.forEach(
-        (actor, rows) -> {
-          if (actor.type().equals(type) && !failing.contains(actor)) {
-            rows.deleteIfEnded(latest);
-          }
-        });
+    entries.forEach((actor, rows) -> {
+      if (actor.type().equals(type) && !failing.contains(actor)) {
+        rows.deleteIfEnded(latest);
+      }
+    });
     return false;
   }
 
@@ -133,11 +132,10 @@ public record MemoryErasure(
 
   private List<MessageId> messagesTo(ActorId actor) {
     return entries.entrySet().stream()
-        .flatMap(
-            sender ->
-                sender.getValue().outbox.values().stream()
-                    .filter(each -> each.target().equals(actor))
-                    .map(each -> new MessageId(sender.getKey(), each.number())))
+        .flatMap(sender ->
+            sender.getValue().outbox.values().stream()
+                .filter(each -> each.target().equals(actor))
+                .map(each -> new MessageId(sender.getKey(), each.number())))
         .toList();
   }
 

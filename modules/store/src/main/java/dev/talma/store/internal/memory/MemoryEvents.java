@@ -63,21 +63,19 @@ public final class MemoryEvents implements EventStore {
 
   @Override
   public List<Long> lastNumbers(List<ActorId> actors) {
-    return calls.call(
-        () ->
-            actors.stream()
-                .map(actor -> log(actor.type()).lastNumbers.getOrDefault(actor.name(), 0L))
-                .toList());
+    return calls.call(() ->
+        actors.stream()
+            .map(actor -> log(actor.type()).lastNumbers.getOrDefault(actor.name(), 0L))
+            .toList());
   }
 
   @Override
   public List<Event<String>> of(ActorId actor, long after, int limit) {
-    return calls.call(
-        () ->
-            log(actor.type()).events.values().stream()
-                .filter(each -> each.name().equals(actor.name()) && each.number() > after)
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        log(actor.type()).events.values().stream()
+            .filter(each -> each.name().equals(actor.name()) && each.number() > after)
+            .limit(limit)
+            .toList());
   }
 
   @Override
@@ -87,48 +85,44 @@ public final class MemoryEvents implements EventStore {
 
   @Override
   public Page read(String type, long after, int limit) {
-    return calls.call(
-        () -> {
-          long end = Math.max(after, Math.min(after + limit, log(type).head));
-          return new Page(new TreeMap<>(log(type).events.subMap(after, false, end, true)), end);
-        });
+    return calls.call(() -> {
+      long end = Math.max(after, Math.min(after + limit, log(type).head));
+      return new Page(new TreeMap<>(log(type).events.subMap(after, false, end, true)), end);
+    });
   }
 
   @Override
   public void register(String type, String reader, OptionalLong position) {
     boolean _ =
-        calls.call(
-            () -> {
-              log(type).readers.remove(reader);
-              position.ifPresent(it -> log(type).readers.put(reader, it));
-              return true;
-            });
+        calls.call(() -> {
+          log(type).readers.remove(reader);
+          position.ifPresent(it -> log(type).readers.put(reader, it));
+          return true;
+        });
   }
 
   @Override
   public boolean deleteBefore(String type, Instant time) {
-    return calls.call(
-        () -> {
-          Log log = log(type);
-          long passed = log.readers.values().stream().reduce(Long.MAX_VALUE, Math::min);
-          NavigableMap<Long, Event<String>> read = log.events.headMap(passed, true);
-          while (!read.isEmpty() && read.firstEntry().getValue().time().isBefore(time)) {
-            log.deleted = read.pollFirstEntry().getKey();
-          }
-          return false;
-        });
+    return calls.call(() -> {
+      Log log = log(type);
+      long passed = log.readers.values().stream().reduce(Long.MAX_VALUE, Math::min);
+      NavigableMap<Long, Event<String>> read = log.events.headMap(passed, true);
+      while (!read.isEmpty() && read.firstEntry().getValue().time().isBefore(time)) {
+        log.deleted = read.pollFirstEntry().getKey();
+      }
+      return false;
+    });
   }
 
   @Override
   public History history(String type, long from, long to) {
-    return calls.call(
-        () -> {
-          Log log = log(type);
-          NavigableMap<Long, Integer> stamps = new TreeMap<>();
-          stamps.put(log.deleted, log.stamp);
-          stamps.put(log.head, log.stamp);
-          return new History(log.head, log.deleted, stamps);
-        });
+    return calls.call(() -> {
+      Log log = log(type);
+      NavigableMap<Long, Integer> stamps = new TreeMap<>();
+      stamps.put(log.deleted, log.stamp);
+      stamps.put(log.head, log.stamp);
+      return new History(log.head, log.deleted, stamps);
+    });
   }
 
   @Override
@@ -144,12 +138,10 @@ public final class MemoryEvents implements EventStore {
   @Override
   public void note(String type, String reader, String key, OptionalLong value) {
     boolean _ =
-        calls.call(
-            () -> {
-              Map<String, Long> notes =
-                  log(type).notes.computeIfAbsent(reader, _ -> new HashMap<>());
-              value.ifPresentOrElse(it -> notes.put(key, it), () -> notes.remove(key));
-              return true;
-            });
+        calls.call(() -> {
+          Map<String, Long> notes = log(type).notes.computeIfAbsent(reader, _ -> new HashMap<>());
+          value.ifPresentOrElse(it -> notes.put(key, it), () -> notes.remove(key));
+          return true;
+        });
   }
 }

@@ -40,46 +40,41 @@ public final class MemoryInbox implements InboxStore {
           "Nothing was sent to %s in the transaction: a MemoryStore cannot take part in a JDBC transaction. Test with Stores.sqlite, or with Spring's transactions"
               .formatted(SafeToString.of(to)));
     }
-    transaction.afterCommit(
-        () ->
-            calls.call(
-                () -> {
-                  lastId++;
-                  return messages.put(lastId, new StoredMessage(lastId, to, Instant.now(), message))
-                      == null;
-                }));
+    transaction.afterCommit(() ->
+        calls.call(() -> {
+          lastId++;
+          return messages.put(lastId, new StoredMessage(lastId, to, Instant.now(), message))
+              == null;
+        }));
   }
 
   @Override
   public List<Waiting> waiting(int limit) {
     Set<ActorId> seen = new HashSet<>();
-    return calls.call(
-        () ->
-            messages.values().stream()
-                .filter(each -> seen.add(each.target()))
-                .map(each -> new Waiting(each.target(), each.number()))
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        messages.values().stream()
+            .filter(each -> seen.add(each.target()))
+            .map(each -> new Waiting(each.target(), each.number()))
+            .limit(limit)
+            .toList());
   }
 
   @Override
   public List<StoredMessage> oldest(int limit) {
-    return calls.call(
-        () ->
-            messages.values().stream()
-                .limit(limit)
-                .map(each -> new StoredMessage(each.number(), each.target(), each.sent(), ""))
-                .toList());
+    return calls.call(() ->
+        messages.values().stream()
+            .limit(limit)
+            .map(each -> new StoredMessage(each.number(), each.target(), each.sent(), ""))
+            .toList());
   }
 
   @Override
   public List<StoredMessage> messages(ActorId actor, int limit) {
-    return calls.call(
-        () ->
-            messages.values().stream()
-                .filter(each -> each.target().equals(actor))
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        messages.values().stream()
+            .filter(each -> each.target().equals(actor))
+            .limit(limit)
+            .toList());
   }
 
   @Override

@@ -47,14 +47,13 @@ public record MemoryIndexes(
 
   private List<String> list(
       String type, String after, int limit, Instant now, Predicate<MemoryActorData> isWanted) {
-    return calls.call(
-        () ->
-            following(type, after)
-                .filter(each -> each.getValue().hasState(now) && isWanted.test(each.getValue()))
-                .map(each -> each.getKey().name())
-                .sorted()
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        following(type, after)
+            .filter(each -> each.getValue().hasState(now) && isWanted.test(each.getValue()))
+            .map(each -> each.getKey().name())
+            .sorted()
+            .limit(limit)
+            .toList());
   }
 
   Stream<Map.Entry<ActorId, MemoryActorData>> following(String type, String after) {
@@ -65,13 +64,12 @@ public record MemoryIndexes(
 
   @Override
   public Scan scan(String type, String index, String after) {
-    return calls.call(
-        () ->
-            new Scan(
-                following(type, after)
-                    .flatMap(each -> stale(each.getKey(), each.getValue(), index).stream())
-                    .toList(),
-                Optional.empty()));
+    return calls.call(() ->
+        new Scan(
+            following(type, after)
+                .flatMap(each -> stale(each.getKey(), each.getValue(), index).stream())
+                .toList(),
+            Optional.empty()));
   }
 
   private static Optional<Stale> stale(ActorId actor, MemoryActorData rows, String index) {
@@ -82,12 +80,11 @@ public record MemoryIndexes(
 
   @Override
   public List<Indexed> indexed(String type, String after) {
-    return calls.call(
-        () ->
-            following(type, after)
-                .sorted(Comparator.comparing(each -> each.getKey().name()))
-                .flatMap(each -> indexed(each.getKey(), each.getValue()).stream())
-                .toList());
+    return calls.call(() ->
+        following(type, after)
+            .sorted(Comparator.comparing(each -> each.getKey().name()))
+            .flatMap(each -> indexed(each.getKey(), each.getValue()).stream())
+            .toList());
   }
 
   private static Optional<Indexed> indexed(ActorId actor, MemoryActorData rows) {
@@ -99,21 +96,19 @@ public record MemoryIndexes(
 
   @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
-    return calls.call(
-        () -> {
-          for (var each : keys.entrySet()) {
-            Stale stale = each.getKey();
-            var repaired =
-                new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
-            MemoryActorData rows = entries.get(stale.actor());
-            if (rows != null
-                && rows.state != null
-                && (rows.state.equals(stale.state()) || rows.keys(index).isEmpty())) {
-              rows.keys.put(index, repaired);
-            }
-          }
-          return true;
-        });
+    return calls.call(() -> {
+      for (var each : keys.entrySet()) {
+        Stale stale = each.getKey();
+        var repaired = new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
+        MemoryActorData rows = entries.get(stale.actor());
+        if (rows != null
+            && rows.state != null
+            && (rows.state.equals(stale.state()) || rows.keys(index).isEmpty())) {
+          rows.keys.put(index, repaired);
+        }
+      }
+      return true;
+    });
   }
 
   @Override

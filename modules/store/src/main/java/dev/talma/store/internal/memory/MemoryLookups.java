@@ -22,11 +22,10 @@ public record MemoryLookups(
     implements ActorLookups {
   @Override
   public Optional<String> lifeId(ActorId actor) {
-    return calls.call(
-        () ->
-            Optional.ofNullable(entries.get(actor))
-                .flatMap(rows -> rows.keys(LIFE_INDEX))
-                .flatMap(keys -> keys.all().stream().findFirst()));
+    return calls.call(() ->
+        Optional.ofNullable(entries.get(actor))
+            .flatMap(rows -> rows.keys(LIFE_INDEX))
+            .flatMap(keys -> keys.all().stream().findFirst()));
   }
 
   @Override
@@ -36,14 +35,13 @@ public record MemoryLookups(
 
   @Override
   public List<ActorId> senders(ActorId receiver, int limit) {
-    return calls.call(
-        () -> {
-          sending.removeIf(it -> outboxOf(it).isEmpty());
-          return sending.stream()
-              .filter(it -> outboxOf(it).stream().anyMatch(sent -> sent.target().equals(receiver)))
-              .limit(limit)
-              .toList();
-        });
+    return calls.call(() -> {
+      sending.removeIf(it -> outboxOf(it).isEmpty());
+      return sending.stream()
+          .filter(it -> outboxOf(it).stream().anyMatch(sent -> sent.target().equals(receiver)))
+          .limit(limit)
+          .toList();
+    });
   }
 
   private Collection<StoredMessage> outboxOf(ActorId sender) {

@@ -71,12 +71,11 @@ public final class MemoryStoredMaps implements RowStore {
 
   @Override
   public List<Row> page(Key first, Optional<String> end, int limit) {
-    return calls.call(
-        () ->
-            maps(first.actor()).stream()
-                .flatMap(it -> it.from(first.map(), first.key(), true))
-                .takeWhile(row -> end.isEmpty() || ORDER.compare(row.key(), end.get()) < 0)
-                .limit(limit)
-                .toList());
+    return calls.call(() ->
+        maps(first.actor()).stream()
+            .flatMap(it -> it.from(first.map(), first.key(), true))
+            .takeWhile(row -> end.isEmpty() || ORDER.compare(row.key(), end.get()) < 0)
+            .limit(limit)
+            .toList());
   }
 }

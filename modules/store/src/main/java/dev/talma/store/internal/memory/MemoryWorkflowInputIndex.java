@@ -42,28 +42,25 @@ record MemoryWorkflowInputIndex(MemoryIndexes ofStates) implements IndexStore {
   public List<Indexed> indexed(String type, String after) {
     return ofStates
         .calls()
-        .call(
-            () ->
-                ofStates
-                    .following(type, after)
-                    .sorted(Map.Entry.comparingByKey())
-                    .flatMap(
-                        each ->
-                            input(each.getKey(), each.getValue())
-                                .map(it -> new Indexed(it, of(each.getValue())))
-                                .stream())
-                    .toList());
+        .call(() ->
+            ofStates
+                .following(type, after)
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(each ->
+                    input(each.getKey(), each.getValue())
+                        .map(it -> new Indexed(it, of(each.getValue())))
+                        .stream())
+                .toList());
   }
 
   @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
     return ofStates
         .calls()
-        .call(
-            () -> {
-              keys.forEach((input, its) -> replace(index, input, its));
-              return true;
-            });
+        .call(() -> {
+          keys.forEach((input, its) -> replace(index, input, its));
+          return true;
+        });
   }
 
   private void replace(String index, Stale read, Set<String> keys) {

@@ -31,28 +31,25 @@ record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
   public Set<String> filled(String type) {
     return indexes
         .calls()
-        .call(
-            () ->
-                indexes.filled().stream()
-                    .filter(it -> it.getFirst().equals(type))
-                    .map(List::getLast)
-                    .collect(Collectors.toCollection(TreeSet::new)));
+        .call(() ->
+            indexes.filled().stream()
+                .filter(it -> it.getFirst().equals(type))
+                .map(List::getLast)
+                .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   private Stream<Match> matches(Selection selection, String after) {
     List<Match> all =
         indexes
             .calls()
-            .call(
-                () ->
-                    indexes
-                        .following(selection.type(), after)
-                        .filter(
-                            it ->
-                                it.getKey().name().startsWith(selection.prefix())
-                                    && isSelected(it.getValue(), selection))
-                        .map(it -> match(it.getKey(), it.getValue()))
-                        .toList());
+            .call(() ->
+                indexes
+                    .following(selection.type(), after)
+                    .filter(it ->
+                        it.getKey().name().startsWith(selection.prefix())
+                            && isSelected(it.getValue(), selection))
+                    .map(it -> match(it.getKey(), it.getValue()))
+                    .toList());
     return all.stream().filter(it -> selection.changed().contains(changed(it.row())));
   }
 
@@ -80,11 +77,10 @@ record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
   public List<Match> newest(Selection selection, Period started, String below, int limit) {
     return matches(selection, "")
         .filter(it -> !it.started().isBefore(started.since()))
-        .filter(
-            it ->
-                it.started().isBefore(started.before())
-                    || (it.started().equals(started.before())
-                        && it.row().actor().name().compareTo(below) < 0))
+        .filter(it ->
+            it.started().isBefore(started.before())
+                || (it.started().equals(started.before())
+                    && it.row().actor().name().compareTo(below) < 0))
         .sorted(
             Comparator.comparing(Match::started).thenComparing(it -> it.row().actor()).reversed())
         .limit(limit)
@@ -113,11 +109,10 @@ record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
             search.type(), List.of(), Set.of(search.label()), search.prefix(), Period.always());
     return matches(selection, "")
         .map(Match::row)
-        .filter(
-            it ->
-                changed(it).isBefore(search.until())
-                    || (changed(it).equals(search.until())
-                        && it.actor().name().compareTo(search.after()) > 0))
+        .filter(it ->
+            changed(it).isBefore(search.until())
+                || (changed(it).equals(search.until())
+                    && it.actor().name().compareTo(search.after()) > 0))
         .sorted(
             Comparator.comparing(MemoryWorkflowQueries::changed)
                 .reversed()
@@ -130,34 +125,32 @@ record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
   public Map<ActorId, Contents> contents(List<ActorId> workflows) {
     return indexes
         .calls()
-        .call(
-            () -> {
-              Map<ActorId, Contents> found = new HashMap<>();
-              for (ActorId each : workflows) {
-                MemoryActorData rows = indexes.entries().get(each);
-                if (rows != null && rows.state != null && !rows.journal.isEmpty()) {
-                  found.put(each, new Contents(rows.state, rows.journal.getFirst()));
-                }
-              }
-              return found;
-            });
+        .call(() -> {
+          Map<ActorId, Contents> found = new HashMap<>();
+          for (ActorId each : workflows) {
+            MemoryActorData rows = indexes.entries().get(each);
+            if (rows != null && rows.state != null && !rows.journal.isEmpty()) {
+              found.put(each, new Contents(rows.state, rows.journal.getFirst()));
+            }
+          }
+          return found;
+        });
   }
 
   @Override
   public Map<ActorId, Head> heads(List<ActorId> workflows) {
     return indexes
         .calls()
-        .call(
-            () -> {
-              Map<ActorId, Head> found = new HashMap<>();
-              for (ActorId each : workflows) {
-                MemoryActorData rows = indexes.entries().get(each);
-                if (rows != null && rows.state != null && !rows.journal.isEmpty()) {
-                  found.put(each, new Head(rows.state, rows.journal.getLast().tag()));
-                }
-              }
-              return found;
-            });
+        .call(() -> {
+          Map<ActorId, Head> found = new HashMap<>();
+          for (ActorId each : workflows) {
+            MemoryActorData rows = indexes.entries().get(each);
+            if (rows != null && rows.state != null && !rows.journal.isEmpty()) {
+              found.put(each, new Head(rows.state, rows.journal.getLast().tag()));
+            }
+          }
+          return found;
+        });
   }
 
   @Override

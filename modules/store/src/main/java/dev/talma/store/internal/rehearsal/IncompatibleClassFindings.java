@@ -68,10 +68,8 @@ final class IncompatibleClassFindings {
     }
     return all.stream()
         .filter(it -> shown.containsKey(it.getKey()))
-        .map(
-            it ->
-                finding(
-                    it.getKey().type, it.getValue(), shown.getOrDefault(it.getKey(), Set.of())));
+        .map(it ->
+            finding(it.getKey().type, it.getValue(), shown.getOrDefault(it.getKey(), Set.of())));
   }
 
   private static Finding finding(String type, Refused it, Set<String> others) {

@@ -43,18 +43,16 @@ final class ProjectionRenameCheck {
   void findGaps(String type, RehearsalFindings findings) {
     for (ProjectionActors each : unknown(type).filter(ProjectionActors::beginsNow).toList()) {
       gone(type)
-          .forEach(
-              (former, position) ->
-                  findings.addExactly(
-                      Sort.RENAMED_PROJECTION,
-                      "types",
-                      new ActorId(EventFeed.actorType(each.feed().name()), ""),
-                      """
-                      The new projection %s begins at the present, and the program no longer has %s. If that is a \
-                      rename, it leaves out the events that %2$s has not applied by then. Up to %d wait for it now\
-                      """
-                          .formatted(
-                              each.feed().name(), former, rows.eventsAfter(type, position))));
+          .forEach((former, position) ->
+              findings.addExactly(
+                  Sort.RENAMED_PROJECTION,
+                  "types",
+                  new ActorId(EventFeed.actorType(each.feed().name()), ""),
+                  """
+                  The new projection %s begins at the present, and the program no longer has %s. If that is a \
+                  rename, it leaves out the events that %2$s has not applied by then. Up to %d wait for it now\
+                  """
+                      .formatted(each.feed().name(), former, rows.eventsAfter(type, position))));
     }
   }
 

@@ -51,10 +51,9 @@ final class FailingSteps {
   List<StepInProgress> all(Storage storage, Instant now) {
     byName
         .values()
-        .removeIf(
-            it ->
-                !storage.isLocal(it.workflow())
-                    || it.step().until().orElse(it.since()).plus(FORGOTTEN).isBefore(now));
+        .removeIf(it ->
+            !storage.isLocal(it.workflow())
+                || it.step().until().orElse(it.since()).plus(FORGOTTEN).isBefore(now));
     return List.copyOf(byName.values());
   }
 }

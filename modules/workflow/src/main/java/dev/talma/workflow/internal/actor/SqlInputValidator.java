@@ -36,11 +36,10 @@ record SqlInputValidator<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
     Class<?> declared =
         self.type()
             .messageClass(deliver.messageClass())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "The workflow %s does not accept %s. Name the class in withMessages"
-                            .formatted(self, PlainText.of(deliver.messageClass()))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "The workflow %s does not accept %s. Name the class in withMessages"
+                        .formatted(self, PlainText.of(deliver.messageClass()))));
     return Command.Deliver.of(
         deliver.id(),
         deliver.messageClass(),

@@ -87,16 +87,14 @@ record CancellationDecider(
         .journalCache
         .note(Encoded.PIVOT)
         .map(it -> "it has passed its point of no return \"%s\"".formatted(PlainText.of(it)))
-        .or(
-            () ->
-                state
-                    .journalCache
-                    .note(Encoded.TOO_LATE)
-                    .map(
-                        it ->
-                            "its child "
-                                + PlainText.of(it)
-                                + " has passed a point of no return. Cancel it again when that child has ended"));
+        .or(() ->
+            state
+                .journalCache
+                .note(Encoded.TOO_LATE)
+                .map(it ->
+                    "its child "
+                        + PlainText.of(it)
+                        + " has passed a point of no return. Cancel it again when that child has ended"));
   }
 
   /// Only a workflow that has no effect may end without its function (law 2).
@@ -108,11 +106,10 @@ record CancellationDecider(
     if (state.isCancelDue()) {
       function
           .run()
-          .ifPresent(
-              _ ->
-                  state.emit(
-                      new MachineAction.Signal(
-                          MachineEvent.FUNCTION, MachineAction.Signal.Kind.CANCEL)));
+          .ifPresent(_ ->
+              state.emit(
+                  new MachineAction.Signal(
+                      MachineEvent.FUNCTION, MachineAction.Signal.Kind.CANCEL)));
       parallel.cancel();
     }
     function.resume();

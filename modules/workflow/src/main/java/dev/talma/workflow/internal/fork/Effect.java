@@ -139,16 +139,15 @@ public record Effect(
     return left.entrySet().stream()
         .filter(it -> STEPS.stream().anyMatch(kind -> kind.begins(it.getValue())))
         .sorted(Map.Entry.comparingByValue())
-        .map(
-            it ->
-                new Effect(
-                    UNREACHED,
-                    Optional.empty(),
-                    it.getValue(),
-                    firstKeys.getOrDefault(it.getKey(), it.getKey()),
-                    it.getKey(),
-                    lineage.hasSucceeded(it.getKey()) ? Outcome.SUCCEEDED : Outcome.UNKNOWN,
-                    Optional.empty()))
+        .map(it ->
+            new Effect(
+                UNREACHED,
+                Optional.empty(),
+                it.getValue(),
+                firstKeys.getOrDefault(it.getKey(), it.getKey()),
+                it.getKey(),
+                lineage.hasSucceeded(it.getKey()) ? Outcome.SUCCEEDED : Outcome.UNKNOWN,
+                Optional.empty()))
         .toList();
   }
 

@@ -81,12 +81,11 @@ public final class ForkPlan {
         .filter(it -> hasOwnName(calls.get(it)) && calls.get(it).name().equals(step))
         .boxed()
         .max(Comparator.naturalOrder())
-        .or(
-            () ->
-                Optional.of(step)
-                    .filter(it -> it.matches("#[1-9]\\d{0,8}"))
-                    .map(it -> Integer.parseInt(it.substring(1)) - 1)
-                    .filter(it -> it < calls.size() && calls.get(it).kind().isOfFunction()));
+        .or(() ->
+            Optional.of(step)
+                .filter(it -> it.matches("#[1-9]\\d{0,8}"))
+                .map(it -> Integer.parseInt(it.substring(1)) - 1)
+                .filter(it -> it < calls.size() && calls.get(it).kind().isOfFunction()));
   }
 
   /// {@return the places that tools offer}
@@ -152,10 +151,8 @@ public final class ForkPlan {
     return made.stream()
         .limit(Math.max(0, made.size() - 1))
         .filter(it -> it.end().filter(end -> end.value().isFailure()).isPresent())
-        .map(
-            it ->
-                new Barrier(
-                    it.place() + 1, it.words() + ", whose failure another step has followed"));
+        .map(it ->
+            new Barrier(it.place() + 1, it.words() + ", whose failure another step has followed"));
   }
 
   /// {@return work that has no outcome in the journal, and that may need an undo} A fork would not know

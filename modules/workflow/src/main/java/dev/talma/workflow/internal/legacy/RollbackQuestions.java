@@ -145,14 +145,13 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
         .filter(it -> !hasAskedAboutChild && it.place() <= place && calls.replay.isAtNewPlace())
         .filter(it -> checks.remains(it).isDoubtful() && !checks.remains(it).hasOtherTime())
         .findFirst()
-        .ifPresent(
-            it -> {
-              ask(
-                  Call.UNDO_OF_CHILDREN,
-                  "Its child \"%s\" had other results after a restart, so an undo could miss its effects. Take them back by hand, and skip this undo"
-                      .formatted(PlainText.of(it.workflow())));
-              hasAskedAboutChild = true;
-            });
+        .ifPresent(it -> {
+          ask(
+              Call.UNDO_OF_CHILDREN,
+              "Its child \"%s\" had other results after a restart, so an undo could miss its effects. Take them back by hand, and skip this undo"
+                  .formatted(PlainText.of(it.workflow())));
+          hasAskedAboutChild = true;
+        });
   }
 
   private void ask(Call question, String advice) {

@@ -45,12 +45,11 @@ public final class PermitDeadlockDetector {
       }
       isSearching = true;
     }
-    inActor.accept(
-        () -> {
-          for (Optional<String> next = next(); next.isPresent(); next = next()) {
-            search(holder, next.get());
-          }
-        });
+    inActor.accept(() -> {
+      for (Optional<String> next = next(); next.isPresent(); next = next()) {
+        search(holder, next.get());
+      }
+    });
   }
 
   private synchronized Optional<String> next() {

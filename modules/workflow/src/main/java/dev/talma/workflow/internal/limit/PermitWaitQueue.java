@@ -226,10 +226,9 @@ final class PermitWaitQueue {
     journal.clear();
     cache.clear();
     rows.values()
-        .forEach(
-            each ->
-                each.getValue().number =
-                    journal.append(each.getKey().tag("WAIT"), texts.next()).number());
+        .forEach(each ->
+            each.getValue().number =
+                journal.append(each.getKey().tag("WAIT"), texts.next()).number());
   }
 
   void unblock(long key) {

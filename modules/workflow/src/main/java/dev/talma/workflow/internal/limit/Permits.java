@@ -126,11 +126,9 @@ public final class Permits {
     rules.rate().ifPresent(rate -> window = window.and(rate, now));
     rules
         .ratePerKey()
-        .ifPresent(
-            rate ->
-                windows.put(
-                    ticket.key(),
-                    windows.getOrDefault(ticket.key(), RateWindow.EMPTY).and(rate, now)));
+        .ifPresent(rate ->
+            windows.put(
+                ticket.key(), windows.getOrDefault(ticket.key(), RateWindow.EMPTY).and(rate, now)));
     return serial;
   }
 

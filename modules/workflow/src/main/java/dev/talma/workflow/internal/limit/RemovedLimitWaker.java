@@ -74,11 +74,10 @@ public record RemovedLimitWaker(WorkflowDefinition<?, ?> type, ActorSystem syste
     IntStream.range(0, own.size())
         .filter(i -> heads.get(i).label().filter(PhaseLabels::isOpen).isPresent())
         .mapToObj(own::get)
-        .map(
-            it ->
-                type.on(system, it.workflow().name())
-                    .actor()
-                    .askAsync(new Command.NeedsPermit(it.id(), true, Optional.of(limit))))
+        .map(it ->
+            type.on(system, it.workflow().name())
+                .actor()
+                .askAsync(new Command.NeedsPermit(it.id(), true, Optional.of(limit))))
         .toList()
         .forEach(CompletableFuture::join);
   }

@@ -67,11 +67,10 @@ public final class RunQueue implements WorkGate.FunctionQueue {
 
     /// Call this once.
     public void release() {
-      change(
-          () -> {
-            permits--;
-            holders.computeIfPresent(workflow, (_, count) -> count == 1 ? null : count - 1);
-          });
+      change(() -> {
+        permits--;
+        holders.computeIfPresent(workflow, (_, count) -> count == 1 ? null : count - 1);
+      });
     }
   }
 
@@ -176,15 +175,14 @@ public final class RunQueue implements WorkGate.FunctionQueue {
   /// @param own the workflows of the page that belong to this system
   /// @param last the last name of the page; empty if no page follows
   public void found(List<String> own, Optional<String> last) {
-    change(
-        () -> {
-          own.stream()
-              .filter(name -> !holders.containsKey(name) && !reserved.contains(name))
-              .forEach(waiting::add);
-          isReading = false;
-          cursor = last;
-          overflows = last.isPresent() || (overflows && needsSearch);
-        });
+    change(() -> {
+      own.stream()
+          .filter(name -> !holders.containsKey(name) && !reserved.contains(name))
+          .forEach(waiting::add);
+      isReading = false;
+      cursor = last;
+      overflows = last.isPresent() || (overflows && needsSearch);
+    });
   }
 
   /// Gives up a search that has failed. The next call of [#search()] begins a new one.

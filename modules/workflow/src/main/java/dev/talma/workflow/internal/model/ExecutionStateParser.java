@@ -27,10 +27,8 @@ public final class ExecutionStateParser {
       case WAITING ->
           pauseWithoutCall(status)
               .or(() -> own.pending().map(call -> waiting(call, status)))
-              .orElseGet(
-                  () ->
-                      new ExecutionState.AwaitingChild(
-                          own.parts().child().orElse(""), status.until()));
+              .orElseGet(() ->
+                  new ExecutionState.AwaitingChild(own.parts().child().orElse(""), status.until()));
       case STUCK -> new ExecutionState.Stuck(status.detail(), status.until());
       case DONE, FAILED, CANCELLED, ABANDONED -> new ExecutionState.Ended(status);
     };

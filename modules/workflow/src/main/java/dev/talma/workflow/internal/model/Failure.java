@@ -41,12 +41,11 @@ public record Failure(String exception, String message, Optional<String> trace, 
   private static String traceOf(Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
         .limit(MOST_CAUSES)
-        .map(
-            each ->
-                Stream.of(each.getStackTrace())
-                    .limit(MOST_FRAMES)
-                    .map(frame -> FRAME + frame)
-                    .collect(Collectors.joining("", cut(each.toString()), "")))
+        .map(each ->
+            Stream.of(each.getStackTrace())
+                .limit(MOST_FRAMES)
+                .map(frame -> FRAME + frame)
+                .collect(Collectors.joining("", cut(each.toString()), "")))
         .collect(Collectors.joining(CAUSE));
   }
 

@@ -51,10 +51,9 @@ public record LimitRules(
         && implies(other.runningPerKey, List.of(running, runningPerKey))
         && other.rate.stream().allMatch(wanted -> rate.filter(it -> it.implies(wanted)).isPresent())
         && other.ratePerKey.stream()
-            .allMatch(
-                wanted ->
-                    Stream.concat(rate.stream(), ratePerKey.stream())
-                        .anyMatch(it -> it.implies(wanted)));
+            .allMatch(wanted ->
+                Stream.concat(rate.stream(), ratePerKey.stream())
+                    .anyMatch(it -> it.implies(wanted)));
   }
 
   private static boolean implies(Optional<Integer> wanted, List<Optional<Integer>> bounds) {

@@ -38,22 +38,19 @@ public final class StepFailureCompactor {
     IdentityHashMap<Failure, Failure> known = shortForms;
     shortForms = new IdentityHashMap<>(known.size());
     Set<Object> kinds = new HashSet<>();
-    steps.replaceAll(
-        (_, step) -> {
-          Failure whole = step.pending().failure().orElse(null);
-          if (whole == null
-              || (areFew
-                  ? kinds.add(whole)
-                  : (whole.hasFrames() && kinds.add(whole.exception())))) {
-            return step;
-          }
-          Failure form = known.computeIfAbsent(whole, Failure::withoutFrames);
-          shortForms.put(whole, form);
-          return replaced(
-              step,
-              areLong && !isAdvice(step.pending()) ? form.withShortMessage() : form,
-              Optional.of(hashOf(whole)));
-        });
+    steps.replaceAll((_, step) -> {
+      Failure whole = step.pending().failure().orElse(null);
+      if (whole == null
+          || (areFew ? kinds.add(whole) : (whole.hasFrames() && kinds.add(whole.exception())))) {
+        return step;
+      }
+      Failure form = known.computeIfAbsent(whole, Failure::withoutFrames);
+      shortForms.put(whole, form);
+      return replaced(
+          step,
+          areLong && !isAdvice(step.pending()) ? form.withShortMessage() : form,
+          Optional.of(hashOf(whole)));
+    });
   }
 
   /// Talma's own message may warn an operator that a retry can pay twice.
@@ -96,14 +93,13 @@ public final class StepFailureCompactor {
     String before = step.pending().failure().orElseThrow().toString();
     Optional<WorkflowStatus> pause =
         step.pause()
-            .map(
-                it ->
-                    new WorkflowStatus(
-                        it.phase(),
-                        it.phase() == WorkflowStatus.Phase.STUCK
-                            ? it.detail().replace(": " + before, ": " + form)
-                            : it.detail().replace(", after " + before, ""),
-                        it.until()));
+            .map(it ->
+                new WorkflowStatus(
+                    it.phase(),
+                    it.phase() == WorkflowStatus.Phase.STUCK
+                        ? it.detail().replace(": " + before, ": " + form)
+                        : it.detail().replace(", after " + before, ""),
+                    it.until()));
     return step.with(step.pending().with(form), pause, hash);
   }
 }

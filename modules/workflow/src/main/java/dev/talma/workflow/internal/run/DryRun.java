@@ -63,10 +63,9 @@ public record DryRun<I, R>(
         .ifPresent(type -> extras.published().ifPresent(it -> read(ValueType.of(type), it)));
     stored
         .recipients()
-        .forEach(
-            each -> {
-              Object _ = new OutcomeMessages<>(self).message(each, stored.end());
-            });
+        .forEach(each -> {
+          Object _ = new OutcomeMessages<>(self).message(each, stored.end());
+        });
   }
 
   /// Only the code of its step says which class reads a checkpoint, and that code does not run.
@@ -74,11 +73,10 @@ public record DryRun<I, R>(
     ValueType<?> type =
         StoredTypeResolver.of(self.type())
             .find(value.type())
-            .orElseThrow(
-                () ->
-                    new UnreadableStateException(
-                        "A step has a checkpoint of the class %s, which the program no longer has. A rehearsal cannot know whether another class reads it. Keep the class until these steps have ended"
-                            .formatted(value.type())));
+            .orElseThrow(() ->
+                new UnreadableStateException(
+                    "A step has a checkpoint of the class %s, which the program no longer has. A rehearsal cannot know whether another class reads it. Keep the class until these steps have ended"
+                        .formatted(value.type())));
     read(type, value);
   }
 

@@ -41,11 +41,10 @@ final class HungSteps {
     Cancellable timer =
         system.settings().timeSource().schedule(GRACE, () -> add(attempt, returned));
     var _ =
-        returned.thenRun(
-            () -> {
-              timer.cancel();
-              remove(returned);
-            });
+        returned.thenRun(() -> {
+          timer.cancel();
+          remove(returned);
+        });
   }
 
   private synchronized void add(String attempt, CompletableFuture<?> returned) {

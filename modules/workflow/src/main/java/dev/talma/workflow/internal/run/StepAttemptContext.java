@@ -45,11 +45,10 @@ public final class StepAttemptContext {
   }
 
   public String stepKey() {
-    return stepKey.orElseThrow(
-        () ->
-            new IllegalStateException(
-                "stepKey() works only in an undo that is tied to a step, and not in the %s. A step gets its key as its argument, and the undo of a child gets the child's result"
-                    .formatted(call())));
+    return stepKey.orElseThrow(() ->
+        new IllegalStateException(
+            "stepKey() works only in an undo that is tied to a step, and not in the %s. A step gets its key as its argument, and the undo of a child gets the child's result"
+                .formatted(call())));
   }
 
   public <C> Optional<C> checkpoint(ValueType<C> type) {

@@ -76,10 +76,9 @@ final class SpringTransactions {
   /// {@return the connection of the declared transaction; empty unless it can write to this source}
   Optional<Connection> connectionTo(DataSource source) {
     return Aspect.declared()
-        .filter(
-            it ->
-                !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                    && manages(it.manager, source))
+        .filter(it ->
+            !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && manages(it.manager, source))
         .flatMap(_ -> connectionOf(TransactionSynchronizationManager.getResource(source)));
   }
 

@@ -81,12 +81,11 @@ final class StepRowOwners {
     values(marks, TABLES)
         .forEach(name -> tables.put(name, numbers.getOrDefault(key(TABLES, name), 1L)));
     UnreachableStepTables.count(written)
-        .forEach(
-            (name, count) -> {
-              if (count > tables.getOrDefault(name, 1L)) {
-                write(TABLES, Set.of(name), count);
-              }
-            });
+        .forEach((name, count) -> {
+          if (count > tables.getOrDefault(name, 1L)) {
+            write(TABLES, Set.of(name), count);
+          }
+        });
     Set<String> stored = values(marks, SIGN);
     Set<String> known = values(marks, PLACE);
     write(SIGN, usedSigns.stream().filter(it -> !stored.contains(it)).toList(), 1);
@@ -100,17 +99,15 @@ final class StepRowOwners {
   /// {@return the rows of this type and store whose workflows are gone, with all their forks}
   Map<String, String> unused(Map<String, String> rows) {
     Map<String, Owner> own = new HashMap<>();
-    rows.forEach(
-        (key, owner) -> {
-          String[] parts = owner.split(" ", -1);
-          if (parts.length == 3 && signs.contains(parts[0])) {
-            own.put(
-                key,
-                new Owner(
-                    new ActorId(type, URLDecoder.decode(parts[2], StandardCharsets.UTF_8)),
-                    parts[1]));
-          }
-        });
+    rows.forEach((key, owner) -> {
+      String[] parts = owner.split(" ", -1);
+      if (parts.length == 3 && signs.contains(parts[0])) {
+        own.put(
+            key,
+            new Owner(
+                new ActorId(type, URLDecoder.decode(parts[2], StandardCharsets.UTF_8)), parts[1]));
+      }
+    });
     if (!own.isEmpty()) {
       own.values().removeAll(stored(Set.copyOf(own.values())));
     }
@@ -139,11 +136,10 @@ final class StepRowOwners {
     Optional<Map<ActorId, String>> beginnings =
         DirectReads.of(store).map(it -> it.beginnings(workflows));
     return owners.stream()
-        .filter(
-            owner ->
-                beginnings
-                    .flatMap(all -> isStoredByBeginning(owner, all.get(owner.workflow)))
-                    .orElseGet(() -> isStored(owner)))
+        .filter(owner ->
+            beginnings
+                .flatMap(all -> isStoredByBeginning(owner, all.get(owner.workflow)))
+                .orElseGet(() -> isStored(owner)))
         .collect(Collectors.toSet());
   }
 
@@ -184,11 +180,9 @@ final class StepRowOwners {
   private static Set<String> values(Set<String> marks, String kind) {
     return marks.stream()
         .filter(it -> it.startsWith(kind))
-        .map(
-            it ->
-                new String(
-                    Base64.getDecoder().decode(it.substring(kind.length())),
-                    StandardCharsets.UTF_8))
+        .map(it ->
+            new String(
+                Base64.getDecoder().decode(it.substring(kind.length())), StandardCharsets.UTF_8))
         .collect(Collectors.toSet());
   }
 

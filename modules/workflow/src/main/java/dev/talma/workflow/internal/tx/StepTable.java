@@ -30,7 +30,8 @@ record StepTable(DataSource source, DatabaseCalls calls) {
       """
       select result, id, (select relnamespace::regnamespace::text from pg_class where oid = 'talma_step'::regclass),
         exists (select from pg_attribute where attrelid = 'talma_step'::regclass and attname = 'workflow')
-      from (select 1) as one left join talma_step on id = ?""";
+      from (select 1) as one left join talma_step on id = ?\
+      """;
 
   /// What one statement shows of a table and of one key.
   ///
@@ -82,33 +83,31 @@ record StepTable(DataSource source, DatabaseCalls calls) {
   /// The steps wait behind this change, so it waits for its lock only briefly.
   void addOwners() throws Exception {
     boolean _ =
-        run(
-            connection -> {
-              try (Statement statement = connection.createStatement()) {
-                statement.setQueryTimeout(1);
-                return statement.execute("alter table talma_step add column workflow text");
-              }
-            });
+        run(connection -> {
+          try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(1);
+            return statement.execute("alter table talma_step add column workflow text");
+          }
+        });
   }
 
   /// {@return the owners of a page of rows, by their keys; the empty text for a row without one}
   SequencedMap<String, String> page(String after) throws Exception {
-    return run(
-        connection -> {
-          try (PreparedStatement select =
-              connection.prepareStatement(
-                  "select id, workflow from talma_step where id > ? order by id limit " + PAGE)) {
-            select.setQueryTimeout(LONGEST_SECONDS);
-            select.setString(1, after);
-            SequencedMap<String, String> page = new LinkedHashMap<>();
-            try (ResultSet row = select.executeQuery()) {
-              while (row.next()) {
-                page.put(row.getString(1), Objects.requireNonNullElse(row.getString(2), ""));
-              }
-            }
-            return page;
+    return run(connection -> {
+      try (PreparedStatement select =
+          connection.prepareStatement(
+              "select id, workflow from talma_step where id > ? order by id limit " + PAGE)) {
+        select.setQueryTimeout(LONGEST_SECONDS);
+        select.setString(1, after);
+        SequencedMap<String, String> page = new LinkedHashMap<>();
+        try (ResultSet row = select.executeQuery()) {
+          while (row.next()) {
+            page.put(row.getString(1), Objects.requireNonNullElse(row.getString(2), ""));
           }
-        });
+        }
+        return page;
+      }
+    });
   }
 
   void label(Map<String, String> owners) throws Exception {

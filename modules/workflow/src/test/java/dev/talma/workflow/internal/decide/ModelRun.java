@@ -110,13 +110,9 @@ final class ModelRun implements RunUpdate.StepCode {
   private void call(Call call) {
     Optional<Instant> inAMinute = Optional.of(world.now.plusSeconds(60));
     Pending wait =
-        pending.orElseGet(
-            () ->
-                Pending.of(
-                    call,
-                    call.name(),
-                    world.now,
-                    inAMinute.filter(_ -> call.kind() == Kind.SLEEP)));
+        pending.orElseGet(() ->
+            Pending.of(
+                call, call.name(), world.now, inAMinute.filter(_ -> call.kind() == Kind.SLEEP)));
     boolean isOver =
         switch (call.kind()) {
           case SLEEP -> wait.isDue(world.now);
@@ -143,11 +139,10 @@ final class ModelRun implements RunUpdate.StepCode {
   private List<Integer> openSteps() {
     List<Call> starts = journal.stream().filter(Entry::isAsync).map(Entry::call).toList();
     return IntStream.rangeClosed(1, starts.size())
-        .filter(
-            i ->
-                journal.stream()
-                    .noneMatch(
-                        it -> it.call().name().equals(Branch.label(i, starts.get(i - 1).name()))))
+        .filter(i ->
+            journal.stream()
+                .noneMatch(
+                    it -> it.call().name().equals(Branch.label(i, starts.get(i - 1).name()))))
         .boxed()
         .toList();
   }
@@ -169,10 +164,9 @@ final class ModelRun implements RunUpdate.StepCode {
     step = Optional.empty();
     if (world.hasFault(4)) {
       pending =
-          pending.map(
-              it ->
-                  it.failed(
-                      Failure.of("no"), it.attempts() + 1, Optional.of(world.now.plusSeconds(5))));
+          pending.map(it ->
+              it.failed(
+                  Failure.of("no"), it.attempts() + 1, Optional.of(world.now.plusSeconds(5))));
       leave(new RunReport.Waiting(pending.orElseThrow(), world.hasFault(3)));
     } else if (world.hasFault(8)) {
       endWith(new RunReport.Stuck("a bug", "bug", Failure.of("a bug")));

@@ -158,16 +158,15 @@ final class ModelWorld implements WorkflowTypeRules.Values {
 
   private List<Runnable> continuations() {
     List<Runnable> moves = new ArrayList<>();
-    runs.forEach(
-        (slot, run) -> {
-          if (run.hasReport()) {
-            moves.add(() -> handle(List.of()));
-          } else if (run.isOver) {
-            moves.add(() -> handle(List.of(new MachineEvent.RunEnded(slot, run.take()))));
-          } else if (run.mayGo) {
-            moves.add(run::work);
-          }
-        });
+    runs.forEach((slot, run) -> {
+      if (run.hasReport()) {
+        moves.add(() -> handle(List.of()));
+      } else if (run.isOver) {
+        moves.add(() -> handle(List.of(new MachineEvent.RunEnded(slot, run.take()))));
+      } else if (run.mayGo) {
+        moves.add(run::work);
+      }
+    });
     travelling.forEach(it -> moves.add(() -> send(travelling.removeFirst())));
     if (actor.isEmpty() && stored.hasWork) {
       moves.add(() -> handle(List.of()));
@@ -184,10 +183,8 @@ final class ModelWorld implements WorkflowTypeRules.Values {
       moves.add(() -> send(new Command.Admit()));
     }
     stored.reminders.entrySet().stream()
-        .filter(
-            it ->
-                it.getValue()
-                    .isBefore(now.plusSeconds(3_600))) // no supported node needs a later one
+        .filter(it ->
+            it.getValue().isBefore(now.plusSeconds(3_600))) // no supported node needs a later one
         .min(Map.Entry.comparingByValue())
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
     waitQueue.forEach(ticket -> moves.add(() -> offer(ticket)));
@@ -293,10 +290,9 @@ final class ModelWorld implements WorkflowTypeRules.Values {
       if (first instanceof MachineEvent.Received(Command message)) {
         next.reminders
             .entrySet()
-            .removeIf(
-                it ->
-                    it.getKey().message().equals(message)
-                        && it.getValue().equals(stored.reminders.get(it.getKey())));
+            .removeIf(it ->
+                it.getKey().message().equals(message)
+                    && it.getValue().equals(stored.reminders.get(it.getKey())));
       }
       for (Deque<MachineEvent> events = new ArrayDeque<>(List.of(first)); !events.isEmpty(); ) {
         var environment =

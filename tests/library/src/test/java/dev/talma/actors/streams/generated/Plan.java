@@ -85,12 +85,9 @@ record Plan(
                 .withWhenFull(pick(random, Outbound.WhenFull.values()));
     List<Reading> readings = Stream.generate(() -> reading(random)).limit(READERS).toList();
     List<Step> steps =
-        Stream.generate(
-                () ->
-                    new Step(
-                        burst(random, readings),
-                        random.nextBoolean(),
-                        pick(random, Fault.values())))
+        Stream.generate(() ->
+                new Step(
+                    burst(random, readings), random.nextBoolean(), pick(random, Fault.values())))
             .limit(STEPS)
             .toList();
     return new Plan(

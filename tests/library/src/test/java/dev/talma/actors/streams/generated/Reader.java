@@ -79,15 +79,14 @@ final class Reader {
       stream.subscribe(new Subscriber(transcript));
       return;
     }
-    threads.execute(
-        () -> {
-          try {
-            stream.forEach(event -> take(event, transcript));
-            transcript.complete();
-          } catch (RuntimeException failure) {
-            transcript.fail(failure);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        stream.forEach(event -> take(event, transcript));
+        transcript.complete();
+      } catch (RuntimeException failure) {
+        transcript.fail(failure);
+      }
+    });
   }
 
   private Transcript newTranscript() {

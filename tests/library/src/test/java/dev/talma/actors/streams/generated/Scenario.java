@@ -183,11 +183,10 @@ final class Scenario implements AutoCloseable {
     Topic<Event> topic = Reader.TOPIC.on(nodes.of(Nodes.FRONT), Reader.NAME);
     for (int i = 0; i < events; i++) {
       var _ =
-          attempt(
-              () -> {
-                topic.publish(new Event.Next(last.merge(Plan.Origin.TOPIC, 1, Integer::sum)));
-                return Done.DONE;
-              });
+          attempt(() -> {
+            topic.publish(new Event.Next(last.merge(Plan.Origin.TOPIC, 1, Integer::sum)));
+            return Done.DONE;
+          });
     }
   }
 

@@ -53,14 +53,13 @@ final class Transcript {
     if (isComplete) {
       assertEquals(last, latest, this + " has completed without the last event");
     }
-    failure.ifPresent(
-        cause -> {
-          assertInstanceOf(SlowSubscriberException.class, cause, toString());
-          assertEquals(Plan.Policy.FAIL, reading.policy(), toString());
-          assertTrue(
-              isLossy || last - latest + subscriptions > reading.buffer(),
-              this + " has failed although it had room");
-        });
+    failure.ifPresent(cause -> {
+      assertInstanceOf(SlowSubscriberException.class, cause, toString());
+      assertEquals(Plan.Policy.FAIL, reading.policy(), toString());
+      assertTrue(
+          isLossy || last - latest + subscriptions > reading.buffer(),
+          this + " has failed although it had room");
+    });
     judgeOrder(isLossy);
   }
 

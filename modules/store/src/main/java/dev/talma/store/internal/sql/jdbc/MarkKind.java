@@ -60,7 +60,8 @@ public enum MarkKind {
     String sql =
         """
         insert into talma_mark values (?, ?, '', 0)
-        on conflict (kind, type, name) do update set value = talma_mark.value returning value""";
+        on conflict (kind, type, name) do update set value = talma_mark.value returning value\
+        """;
     return first(session, sql, kind, type).orElseThrow();
   }
 

@@ -22,7 +22,8 @@ final class ExcessFunctionPrivilegeCheck {
       talma_as_part talma_check talma_check_name talma_delete_rows talma_has_view_index talma_match \
       talma_misfit talma_post talma_read talma_read_bytes talma_read_float talma_read_interval \
       talma_read_map talma_read_offset talma_read_record talma_read_scalar talma_read_text \
-      talma_read_time talma_refuse""";
+      talma_read_time talma_refuse\
+      """;
 
   private static final String IS_PUBLIC_FUNCTION =
       "p.proname in ('talma_send', 'talma_start', 'talma_deliver')";
@@ -43,7 +44,8 @@ final class ExcessFunctionPrivilegeCheck {
         and (a.grantee = 0 or exists (
           select 1 from pg_default_acl as d, aclexplode(d.defaclacl) as given
           where d.defaclobjtype = 'f' and d.defaclrole = p.proowner
-            and d.defaclnamespace in (0, p.pronamespace) and given.grantee = a.grantee))"""
+            and d.defaclnamespace in (0, p.pronamespace) and given.grantee = a.grantee))\
+      """
           .formatted(IS_PUBLIC_FUNCTION, IS_IN_SCHEMA, HELPERS);
 
   /// The callers who may create objects in the schema, as all roles may in the schema `public` before
@@ -56,7 +58,8 @@ final class ExcessFunctionPrivilegeCheck {
       where %s and %s and case when a.grantee <> 0 then
         has_schema_privilege(a.grantee, p.pronamespace, 'create')
         and not has_table_privilege(a.grantee, 'talma_inbox', 'insert') end
-      order by 1"""
+      order by 1\
+      """
           .formatted(IS_PUBLIC_FUNCTION, IS_IN_SCHEMA);
 
   private ExcessFunctionPrivilegeCheck() {}

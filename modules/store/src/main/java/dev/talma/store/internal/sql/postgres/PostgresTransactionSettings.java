@@ -96,11 +96,10 @@ record PostgresTransactionSettings(
       sql.append(WAIT_FOR_DISK).append(", ").append(CommitWarnings.SHOW);
       sql.append(prefersLz4 ? ", set_config('default_toast_compression', 'lz4', true)" : "");
     }
-    schema.ifPresent(
-        literal ->
-            sql.append(", set_config('search_path', ")
-                .append(literal)
-                .append(" || ',' || current_setting('search_path'), true)"));
+    schema.ifPresent(literal ->
+        sql.append(", set_config('search_path', ")
+            .append(literal)
+            .append(" || ',' || current_setting('search_path'), true)"));
     return sql.toString();
   }
 

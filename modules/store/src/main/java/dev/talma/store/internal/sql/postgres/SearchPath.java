@@ -95,9 +95,9 @@ final class SearchPath {
       throws SQLException {
     String sql =
         """
-      select 1 where exists (select 1 from %1$s.talma_schema where type = ?)
-        or exists (select 1 from %1$s.talma_state where type = ?)\
-      """
+        select 1 where exists (select 1 from %1$s.talma_schema where type = ?)
+          or exists (select 1 from %1$s.talma_state where type = ?)\
+        """
             .formatted(schema.name);
     boolean[] holds = {false};
     int _ = session.run(sql, new Object[] {type, type}, _ -> holds[0] = true);

@@ -27,12 +27,14 @@ public final class SqlFunctions {
       """
       select 1 where current_setting('transaction_read_only') = 'off'
       and has_table_privilege('talma_mark', 'select') and has_table_privilege('talma_mark', 'insert')
-      and has_table_privilege('talma_mark', 'update')""";
+      and has_table_privilege('talma_mark', 'update')\
+      """;
   private static final String FORGET = "delete from talma_call where type = ?";
   private static final String ADD =
       """
       insert into talma_call (type, kind, message, declared, stored_as, is_part, form, example)
-      values (?, ?, ?, ?, ?, ?, ?::jsonb, ?)""";
+      values (?, ?, ?, ?, ?, ?, ?::jsonb, ?)\
+      """;
 
   private SqlFunctions() {}
 

@@ -38,7 +38,8 @@ public final class VacuumBlockerDetector {
         union all select xmin, 'the replication slot ' || slot_name from pg_replication_slots
         union all select transaction, 'the prepared transaction ' || gid from pg_prepared_xacts
           where database = current_database()) as holders
-        where held is not null order by age(held) desc limit 1) as oldest on true""";
+        where held is not null order by age(held) desc limit 1) as oldest on true\
+      """;
 
   /// @param held the oldest transaction id that somebody needs; empty if there is none
   private record Look(long deadRows, String held, String holder) {}

@@ -38,9 +38,9 @@ public final class ActorReadQueries {
   private static final String OWNERS =
       PostgresSession.BY_KEY
           + """
-      select s.type, s.name, s.epoch, s.revision from $rows as r join talma_state as s
-      on s.type = $type and s.name = r.name and s.epoch = r.epoch\
-      """;
+          select s.type, s.name, s.epoch, s.revision from $rows as r join talma_state as s
+          on s.type = $type and s.name = r.name and s.epoch = r.epoch\
+          """;
   private static final String DUE =
       "select type, name, wake from talma_state where type = ? and wake between ? and ? order by wake limit ?";
   private static final String KNOWN =
@@ -56,7 +56,8 @@ public final class ActorReadQueries {
       PostgresSession.BY_KEY
           + """
           select s.type, s.name, %s from $rows as r
-          join talma_state as s on s.type = $type and s.name = r.name where s.body is not null"""
+          join talma_state as s on s.type = $type and s.name = r.name where s.body is not null\
+          """
               .formatted(BEGINNING);
 
   /// A page ends when it has about this many characters.

@@ -132,10 +132,10 @@ public final class AdminRows {
     session.read(
         PostgresSession.PLANNED
             + """
-        select type, name, label, %s,
-          case when expires <= ? then null else substr(cast(body as text), 1, %d) end
-        from talma_state as s where type = ? and %s and name > %s order by name limit ?\
-        """
+            select type, name, label, %s,
+              case when expires <= ? then null else substr(cast(body as text), 1, %d) end
+            from talma_state as s where type = ? and %s and name > %s order by name limit ?\
+            """
                 .formatted(
                     changed(session),
                     LONGEST_STATE,
@@ -182,13 +182,9 @@ public final class AdminRows {
     }
     ParameterTable rows =
         new ParameterTable("type text", "since timestamptz", "overdue timestamptz", "label text");
-    types.forEach(
-        type ->
-            rows.add(
-                type,
-                ColumnText.kept(vacuumBlockers.earliestWake(type)),
-                overdue,
-                StoreAdmin.STUCK));
+    types.forEach(type ->
+        rows.add(
+            type, ColumnText.kept(vacuumBlockers.earliestWake(type)), overdue, StoreAdmin.STUCK));
     session.read(
         LATE,
         rows,

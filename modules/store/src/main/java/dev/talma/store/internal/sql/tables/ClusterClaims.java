@@ -88,11 +88,11 @@ final class ClusterClaims {
             .map(it -> "'" + it.replace("'", "''") + "'")
             .collect(Collectors.joining(", "));
     return """
-        The cluster "%s" must not run the types %s: their data in the store %s belong to the cluster %s, \
-        so stored messages, reminders and workflow steps would run a second time. \
-        If you have renamed the cluster, or if this is a copy whose work may run again, adopt the data: \
-        delete from talma_mark where kind = 'cluster' and type in (%s)\
-        """
+    The cluster "%s" must not run the types %s: their data in the store %s belong to the cluster %s, \
+    so stored messages, reminders and workflow steps would run a second time. \
+    If you have renamed the cluster, or if this is a copy whose work may run again, adopt the data: \
+    delete from talma_mark where kind = 'cluster' and type in (%s)\
+    """
         .formatted(PlainText.of(cluster), foreign.keySet(), dialect.name(), others, listed);
   }
 }

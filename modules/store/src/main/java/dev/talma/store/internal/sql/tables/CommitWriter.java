@@ -54,12 +54,12 @@ public final class CommitWriter {
   private static final String REPLACE_REPLIES =
       PostgresSession.BY_KEY
           + """
-      update talma_reply set at = r.at, reply = r.reply, failure = r.failure, kind = r.kind,
-        body = case when talma_reply.reply is null then talma_reply.body else r.body end
-      from $rows as r
-      where talma_reply.type = $type and talma_reply.name = r.name
-        and talma_reply.request = r.request\
-      """;
+          update talma_reply set at = r.at, reply = r.reply, failure = r.failure, kind = r.kind,
+            body = case when talma_reply.reply is null then talma_reply.body else r.body end
+          from $rows as r
+          where talma_reply.type = $type and talma_reply.name = r.name
+            and talma_reply.request = r.request\
+          """;
 
   private CommitWriter() {}
 

@@ -27,7 +27,8 @@ public final class EndedRows implements EndedActors {
   private static final String MARK =
       """
       insert into talma_ended (type, name, label, at) $values
-      on conflict (type, name) do update set label = excluded.label, at = excluded.at""";
+      on conflict (type, name) do update set label = excluded.label, at = excluded.at\
+      """;
 
   /// Whether the mark `e` counts, and nothing keeps the state `s`. A parked message of an actor to
   /// itself, such as a signal that a workflow has not read, needs no state to stay parked.

@@ -251,11 +251,10 @@ public final class ExpiredRowCleaner {
     boolean goesOn = end.isPresent() && found > 0;
     sweeps.put(
         type,
-        end.map(
-                name ->
-                    goesOn
-                        ? new Sweep(name, now, SWEPT)
-                        : new Sweep(name, now.plusSeconds(30), SAMPLED))
+        end.map(name ->
+                goesOn
+                    ? new Sweep(name, now, SWEPT)
+                    : new Sweep(name, now.plusSeconds(30), SAMPLED))
             .orElseGet(() -> new Sweep("", now.plus(BETWEEN_SWEEPS), SAMPLED)));
     return goesOn;
   }

@@ -54,7 +54,8 @@ public final class IndexRows implements IndexStore {
       select i.name from talma_index as i
       where i.type = ? and i.index_name = ? and i.key = ? and i.name > ?
         and (select %s from talma_state as s where s.type = i.type and s.name = i.name)
-      order by i.name limit ?"""
+      order by i.name limit ?\
+      """
           .formatted(HAS_STATE);
 
   private static final String SCAN =
@@ -63,12 +64,14 @@ public final class IndexRows implements IndexStore {
         case when (select m.epoch = s.epoch and coalesce(m.revision, s.revision) = s.revision
           from talma_indexed as m where m.type = s.type and m.name = s.name and m.index_name = ?)
         then null else s.body end
-      from talma_state as s where s.type = ? and s.name > ? order by s.name limit ?""";
+      from talma_state as s where s.type = ? and s.name > ? order by s.name limit ?\
+      """;
 
   private static final String STATES =
       """
       select type, name, epoch, revision, body from talma_state
-      where type = ? and name > ? and body is not null order by name limit ?""";
+      where type = ? and name > ? and body is not null order by name limit ?\
+      """;
 
   static final String KEYS =
       "select name, index_name, key from talma_index where type = ? and name > ? and name <= ?";
@@ -76,7 +79,8 @@ public final class IndexRows implements IndexStore {
   private static final String ROWS =
       """
       select s.type, s.name, s.epoch, s.revision, s.body from $rows as r join talma_state as s
-      on s.type = $type and s.name = r.name""";
+      on s.type = $type and s.name = r.name\
+      """;
 
   /// Waits for the lock of a row, in the SQL of both databases.
   private static final String LOCK = "update talma_state set epoch = epoch where $keys";
@@ -94,12 +98,14 @@ public final class IndexRows implements IndexStore {
   private static final String MARK =
       """
       insert into talma_indexed (type, name, index_name, epoch, revision) $values
-      on conflict (type, name, index_name) do update set epoch = excluded.epoch, revision = excluded.revision""";
+      on conflict (type, name, index_name) do update set epoch = excluded.epoch, revision = excluded.revision\
+      """;
 
   private static final String FORGET =
       """
       delete from %1$s where (type, name) in (select r.type, r.name from $rows as r)
-        and not exists (select 1 from talma_state as s where s.type = %1$s.type and s.name = %1$s.name)""";
+        and not exists (select 1 from talma_state as s where s.type = %1$s.type and s.name = %1$s.name)\
+      """;
 
   private final Sessions sessions;
   private final TableProvisioner tables;
@@ -221,14 +227,13 @@ public final class IndexRows implements IndexStore {
   boolean repairWith(Repair repair, Map<Stale, Set<String>> keys) {
     var locked = sessions.write("fill an index", session -> repair.attempt(session, keys));
     try {
-      locked.forEach(
-          (stale, its) ->
-              sessions.write(
-                  "fill an index",
-                  session -> {
-                    session.write(LOCK, ActorReadQueries.names(List.of(stale.actor())));
-                    return repair.attempt(session, Map.of(stale, its));
-                  }));
+      locked.forEach((stale, its) ->
+          sessions.write(
+              "fill an index",
+              session -> {
+                session.write(LOCK, ActorReadQueries.names(List.of(stale.actor())));
+                return repair.attempt(session, Map.of(stale, its));
+              }));
       return true;
     } catch (Sessions.FailedException e) {
       if (e.trouble != SqlDialect.Trouble.LOCKED) {

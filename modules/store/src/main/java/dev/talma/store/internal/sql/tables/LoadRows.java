@@ -82,9 +82,9 @@ public final class LoadRows {
   private static final String TIMERS =
       PostgresSession.BY_KEY
           + """
-      select t.type, t.name, t.key, t.due, t.period, t.message
-      from $rows as r join talma_timer as t on t.type = $type and t.name = r.name\
-      """;
+          select t.type, t.name, t.key, t.due, t.period, t.message
+          from $rows as r join talma_timer as t on t.type = $type and t.name = r.name\
+          """;
 
   private static final Comparator<StoredTimer> BY_TIME =
       Comparator.comparing(StoredTimer::due).thenComparing(StoredTimer::key);

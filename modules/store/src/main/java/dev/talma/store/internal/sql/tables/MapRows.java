@@ -21,7 +21,8 @@ public final class MapRows {
   private static final String PUT =
       """
       insert into talma_row (type, name, map, key, body) $values
-      on conflict (type, name, map, key) do update set body = excluded.body""";
+      on conflict (type, name, map, key) do update set body = excluded.body\
+      """;
 
   private static final String REMOVE =
       PostgresSession.BY_KEY + "delete from talma_row as t $matching";

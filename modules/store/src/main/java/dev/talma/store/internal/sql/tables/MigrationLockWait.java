@@ -75,15 +75,15 @@ final class MigrationLockWait {
 
   private static String holdersQuery(String sessions) {
     return """
-      select distinct l.virtualtransaction, coalesce('pid ' || l.pid, 'a prepared transaction')
-        || coalesce(' (' || concat_ws(', ', a.usename, nullif(a.application_name, '')) || ')', '')
-      from pg_locks as l join pg_class as c on c.oid = l.relation
-        join pg_namespace as n on n.oid = c.relnamespace
-        left join %s as a on a.pid = l.pid
-      where l.granted and l.pid is distinct from pg_backend_pid()
-        and l.database = (select oid from pg_database where datname = current_database())
-        and n.nspname = current_schema and starts_with(c.relname, 'talma_')\
-      """
+    select distinct l.virtualtransaction, coalesce('pid ' || l.pid, 'a prepared transaction')
+      || coalesce(' (' || concat_ws(', ', a.usename, nullif(a.application_name, '')) || ')', '')
+    from pg_locks as l join pg_class as c on c.oid = l.relation
+      join pg_namespace as n on n.oid = c.relnamespace
+      left join %s as a on a.pid = l.pid
+    where l.granted and l.pid is distinct from pg_backend_pid()
+      and l.database = (select oid from pg_database where datname = current_database())
+      and n.nspname = current_schema and starts_with(c.relname, 'talma_')\
+    """
         .formatted(sessions);
   }
 

@@ -55,15 +55,17 @@ final class PollLowWatermark {
     // After a failover or a restore, old rows can wait again. The first column changes then.
     this.sequenceSql =
         """
-      select concat_ws(' ', extract(epoch from pg_postmaster_start_time()), current_database(), pg_relation_filenode('%1$s')),
-        case when has_sequence_privilege(name, 'usage, select') then pg_sequence_last_value(name::regclass) end
-      from pg_get_serial_sequence('%1$s', 'id') as name"""
+        select concat_ws(' ', extract(epoch from pg_postmaster_start_time()), current_database(), pg_relation_filenode('%1$s')),
+          case when has_sequence_privilege(name, 'usage, select') then pg_sequence_last_value(name::regclass) end
+        from pg_get_serial_sequence('%1$s', 'id') as name\
+        """
             .formatted(table);
     this.writersSql =
         """
-      select case when pid is null then '%s' else virtualtransaction end from pg_locks
-      where relation = '%s'::regclass and mode = 'RowExclusiveLock' and pid is distinct from pg_backend_pid()
-        and database = (select oid from pg_database where datname = current_database())"""
+        select case when pid is null then '%s' else virtualtransaction end from pg_locks
+        where relation = '%s'::regclass and mode = 'RowExclusiveLock' and pid is distinct from pg_backend_pid()
+          and database = (select oid from pg_database where datname = current_database())\
+        """
             .formatted(PREPARED, table);
   }
 

@@ -38,9 +38,9 @@ public final class RecentWorkflowsQuery {
   private static final String ROWS =
       PostgresSession.PLANNED
           + """
-      select s.type, s.name, s.label, %s, substr(cast(s.body as text), 1, %d)
-      from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
-      """
+          select s.type, s.name, s.label, %s, substr(cast(s.body as text), 1, %d)
+          from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
+          """
               .formatted(AdminRows.CHANGED, AdminRows.LONGEST_STATE);
 
   private RecentWorkflowsQuery() {}

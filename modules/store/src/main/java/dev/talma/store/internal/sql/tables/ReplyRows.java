@@ -24,11 +24,11 @@ public final class ReplyRows {
   private static final String REPLIES =
       PostgresSession.BY_KEY
           + """
-      with r (type, name, request) as ($values)
-      select a.type, a.name, a.request, a.at, a.reply, a.kind, a.body, a.failure
-      from r cross join talma_reply as a
-      where a.type = $type and a.name = r.name and a.request = r.request\
-      """;
+          with r (type, name, request) as ($values)
+          select a.type, a.name, a.request, a.at, a.reply, a.kind, a.body, a.failure
+          from r cross join talma_reply as a
+          where a.type = $type and a.name = r.name and a.request = r.request\
+          """;
 
   private ReplyRows() {}
 

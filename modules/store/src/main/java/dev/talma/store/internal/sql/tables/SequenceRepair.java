@@ -30,7 +30,8 @@ public final class SequenceRepair {
     String isBehind() {
       return """
       case when has_sequence_privilege(%1$s, 'update') and has_sequence_privilege(%1$s, 'usage')
-        then (%2$s) > coalesce(pg_sequence_last_value(%1$s), 0) else false end"""
+        then (%2$s) > coalesce(pg_sequence_last_value(%1$s), 0) else false end\
+      """
           .formatted(name, sample);
     }
 
@@ -53,12 +54,14 @@ public final class SequenceRepair {
   private static final String ADD_BATCH =
       """
       insert into talma_batch (type, size, at) values (?, ?, ?) on conflict do nothing
-      returning id, (select max(other.id) from talma_batch as other)""";
+      returning id, (select max(other.id) from talma_batch as other)\
+      """;
 
   private static final String ADD_BATCH_AT_END =
       """
       insert into talma_batch (id, type, size, at) overriding system value
-      select coalesce(max(id), 0) + ?, ?, ?, ? from talma_batch on conflict do nothing returning id""";
+      select coalesce(max(id), 0) + ?, ?, ?, ? from talma_batch on conflict do nothing returning id\
+      """;
 
   private static final String BEHIND = "The sequence of talma_batch is behind its table";
 
@@ -68,7 +71,8 @@ public final class SequenceRepair {
       """
       coalesce((select b.id from batch as b where b.type = r.type
           and b.id >= coalesce((select id from talma_batch order by id desc limit 1), 0)),
-        cast('%s, so Talma repeats this commit ' || r.position as bigint))"""
+        cast('%s, so Talma repeats this commit ' || r.position as bigint))\
+      """
           .formatted(BEHIND);
 
   private SequenceRepair() {}

@@ -70,12 +70,14 @@ public final class SqlActorEraser {
   private static final String MARK_HANDLED =
       """
       insert into talma_reply (type, name, request, at, sender_type, sender_name, message, kind) $values
-      on conflict (type, name, request) do update set reply = null, at = excluded.at, kind = excluded.kind""";
+      on conflict (type, name, request) do update set reply = null, at = excluded.at, kind = excluded.kind\
+      """;
 
   private static final String DROP_FAILURES =
       """
       delete from talma_failure where id in (select r.id from $rows as r join talma_reply as a
-        on a.type = $type and a.name = r.name and a.request = r.request where a.kind = '%s')"""
+        on a.type = $type and a.name = r.name and a.request = r.request where a.kind = '%s')\
+      """
           .formatted(KIND);
 
   private SqlActorEraser() {}

@@ -59,10 +59,10 @@ public final class StoredMapMarkerColumns {
   private static final String DELETE_SOME =
       PostgresSession.PLANNED
           + """
-      with old as materialized (select m.type, m.name, m.map, m.key from $rows as r
-        join talma_row as m on m.type = $type and m.name = r.name limit %d)
-      delete from talma_row where (type, name, map, key) in (select * from old) returning 1\
-      """
+          with old as materialized (select m.type, m.name, m.map, m.key from $rows as r
+            join talma_row as m on m.type = $type and m.name = r.name limit %d)
+          delete from talma_row where (type, name, map, key) in (select * from old) returning 1\
+          """
               .formatted(CleanupScanRanges.MOST);
 
   /// Takes one entry of the index, however many rows the maps have.

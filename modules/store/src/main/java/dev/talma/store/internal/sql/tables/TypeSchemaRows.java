@@ -132,9 +132,9 @@ public final class TypeSchemaRows {
       JsonTranslator.Refusal refusal) {
     long row = List.copyOf(schemas.keySet()).get(refusal.schema());
     return """
-            The store %s has values of the type %s that the current classes cannot read: %s. \
-            If no such value is left, delete row %d of this type in talma_schema\
-            """
+    The store %s has values of the type %s that the current classes cannot read: %s. \
+    If no such value is left, delete row %d of this type in talma_schema\
+    """
         .formatted(store, key, refusal.reason(), row);
   }
 }

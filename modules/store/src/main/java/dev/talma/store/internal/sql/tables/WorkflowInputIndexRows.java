@@ -39,7 +39,8 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
       select r.name, e.tag, %s, e.times, e.next, $startMillis
       from (select type, name from talma_state where type = ? and name > ? and label is not null
         order by name limit ?) as r
-      left join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1 order by r.name""";
+      left join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1 order by r.name\
+      """;
 
   private static final String ALL = INPUTS.formatted("e.body");
 
@@ -48,7 +49,8 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
           """
           case when (select m.revision from talma_indexed as m
             where m.type = e.type and m.name = e.name and m.index_name = ?) = $startMillis
-          then null else e.body end""");
+          then null else e.body end\
+          """);
 
   private static final String LOCK =
       "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skipStates";
@@ -61,7 +63,8 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
       select m.type, m.name from talma_indexed as m where m.type = ? and m.name > ?
         and m.name <= coalesce(cast(? as text), $lastText)
         and (select 1 from talma_state as s where s.type = m.type and s.name = m.name) is null
-      order by m.name limit ?""";
+      order by m.name limit ?\
+      """;
 
   @Override
   public Scan scan(String type, String index, String after) {
@@ -183,14 +186,13 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
     session.read(STARTS, names, row -> starts.put(ActorReadQueries.actor(row), row.getLong(3)));
     Map<Stale, Set<String>> locked = new HashMap<>();
     var replacement = new IndexRows.Replacement();
-    keys.forEach(
-        (input, its) -> {
-          if (!held.contains(input.actor())) {
-            locked.put(input, its);
-          } else if (Objects.equals(starts.get(input.actor()), input.revision())) {
-            replacement.addOfInput(input.actor(), index, its, startOf(input));
-          }
-        });
+    keys.forEach((input, its) -> {
+      if (!held.contains(input.actor())) {
+        locked.put(input, its);
+      } else if (Objects.equals(starts.get(input.actor()), input.revision())) {
+        replacement.addOfInput(input.actor(), index, its, startOf(input));
+      }
+    });
     replacement.write(session::write);
     return locked;
   }

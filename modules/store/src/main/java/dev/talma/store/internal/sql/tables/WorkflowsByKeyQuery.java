@@ -50,9 +50,10 @@ public record WorkflowsByKeyQuery(
   private static final String CONTENTS =
       PostgresSession.PLANNED
           + """
-      select e.name, e.tag, e.body, e.times, e.next, e.type,
-        (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
-      from $rows as r join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1""";
+          select e.name, e.tag, e.body, e.times, e.next, e.type,
+            (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
+          from $rows as r join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1\
+          """;
 
   private static final String HEADS =
       PostgresSession.PLANNED
@@ -60,7 +61,8 @@ public record WorkflowsByKeyQuery(
           select e.name, e.tag, e.type, times, next,
             (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
           from $rows as r cross join talma_entry as e where e.type = $type and e.name = r.name and e.number =
-            (select l.number from talma_entry as l where l.type = r.type and l.name = r.name order by l.number desc limit 1)""";
+            (select l.number from talma_entry as l where l.type = r.type and l.name = r.name order by l.number desc limit 1)\
+          """;
 
   private static final String PAIRS =
       PostgresSession.PLANNED
@@ -108,11 +110,10 @@ public record WorkflowsByKeyQuery(
   @Override
   public Set<String> filled(String type) {
     return new TreeSet<>(
-        this.<String>list(
-            session ->
-                session.finds("$exists", "talma_mark")
-                    ? List.copyOf(MarkKind.INDEX.all(session, ColumnText.write(type)).keySet())
-                    : List.of()));
+        this.<String>list(session ->
+            session.finds("$exists", "talma_mark")
+                ? List.copyOf(MarkKind.INDEX.all(session, ColumnText.write(type)).keySet())
+                : List.of()));
   }
 
   @Override
@@ -170,19 +171,18 @@ public record WorkflowsByKeyQuery(
   /// Tries both routes with a growing number of rows, so the smaller set decides the cost. A tenant
   /// has a million finished orders, and 300 orders of all tenants wait: the second round reads those 300.
   private List<Match> page(Selection selection, int limit, Routes routes) {
-    return list(
-        session -> {
-          if (selection.labels().isEmpty()) {
-            return run(session, routes.byKey.apply(ALL), routes.order);
-          }
-          for (long rows = FEW; !phasesHaveAtMost(session, selection, rows); rows *= GROWTH) {
-            List<Match> found = run(session, routes.byKey.apply(rows), routes.order);
-            if (found.size() == limit || !routes.keys.hasMoreThan(session, rows)) {
-              return found;
-            }
-          }
-          return run(session, routes.byPhase, routes.order);
-        });
+    return list(session -> {
+      if (selection.labels().isEmpty()) {
+        return run(session, routes.byKey.apply(ALL), routes.order);
+      }
+      for (long rows = FEW; !phasesHaveAtMost(session, selection, rows); rows *= GROWTH) {
+        List<Match> found = run(session, routes.byKey.apply(rows), routes.order);
+        if (found.size() == limit || !routes.keys.hasMoreThan(session, rows)) {
+          return found;
+        }
+      }
+      return run(session, routes.byPhase, routes.order);
+    });
   }
 
   private static boolean phasesHaveAtMost(JdbcSession session, Selection selection, long rows)
@@ -305,17 +305,16 @@ public record WorkflowsByKeyQuery(
 
   @Override
   public List<String> pairsOf(ActorId workflow) {
-    return list(
-        session -> {
-          Set<String> pairs = new TreeSet<>();
-          if (Migrations.hasEntryTimes(session)) {
-            session.read(
-                PAIRS,
-                row -> pairs.add(ColumnText.read(row.getString(1))),
-                workflow.type(),
-                ColumnText.write(workflow.name()));
-          }
-          return List.copyOf(pairs);
-        });
+    return list(session -> {
+      Set<String> pairs = new TreeSet<>();
+      if (Migrations.hasEntryTimes(session)) {
+        session.read(
+            PAIRS,
+            row -> pairs.add(ColumnText.read(row.getString(1))),
+            workflow.type(),
+            ColumnText.write(workflow.name()));
+      }
+      return List.copyOf(pairs);
+    });
   }
 }
