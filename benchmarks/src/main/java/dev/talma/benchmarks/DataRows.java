@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.EVENTS;
-import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
+import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
@@ -58,9 +58,9 @@ final class DataRows {
             Line.of("durable-events-plain", "PostgreSQL, changes without events", "1/s")
                 .with(EVENTS, job, "plain"),
             Line.of("durable-events-changes", "  with one event each", "1/s")
-                .with(PEKKO_EVENTS, job, "pekko-events")
+                .with(PEKKO_TUNED, job, "pekko-tuned")
                 .with(EVENTS, job, "events")
-                .target(EVENTS, new Target.AtLeastRatio(PEKKO_EVENTS, 1)),
+                .target(EVENTS, new Target.AtLeastRatio(PEKKO_TUNED, 1)),
             Line.of("durable-events-projected", "  and a projection", "1/s")
                 .with(EVENTS, job, "projected"),
             Line.of("durable-events-behind", "  the projection is done after", "ms")

@@ -94,7 +94,9 @@ final class DurableRows {
   ///   without actors
   private static Row row(String database, String title, List<Side> actors, Target... targets) {
     var name = "durable-" + database;
-    var job = new Job.Probe(DurableProbe.class.getName(), List.of(database), NATIVE);
+    var job =
+        new Job.Probe(
+            DurableProbe.class.getName(), List.of(database), NATIVE, Duration.ofMinutes(5));
     var changes =
         Line.of(name + "-changes", title + ", 1,000 durable actors: changes", "1/s")
             .with(GROUPS, job, GROUPS.key())

@@ -103,6 +103,7 @@ final class PublishedTables {
         entry("from an actor (Pekko: `context.ask`; BEAM: with a monitor)", "ask-watching"),
         // The other figures of this line are those of the two rows above.
         new Entry("from an actor, without a monitor", "ask-actor", Set.of(BEAM)),
+        entry("a thread makes 1,000 asks with futures", "asks-with-futures"),
         entry("200 virtual threads ask named actors", "200-virtual-threads-ask-named-actors"),
         entry("25 actors ask their partners (Pekko: plain messages)", "25-actors-ask-partners"),
         entry("1,000 actors ask at random (Pekko: plain messages)", "1-000-actors-ask-at-random"));

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /// Measures changes with one event each on PostgreSQL, in turns with Pekko's event journal and with
 /// plain changes.
 ///
-/// In each round, prints changes per second: `sample pekko-events`, `sample plain`, `sample
+/// In each round, prints changes per second: `sample pekko-tuned`, `sample plain`, `sample
 /// events`, and `sample projected`, where a projection reads the events, too. Also prints `sample
 /// behind`: the milliseconds that the projection needs after the last change.
 public final class EventsProbe {
@@ -56,7 +56,7 @@ public final class EventsProbe {
     ActorType<Deposit> read = type("read");
     try (var database = new PostgresDatabase();
         var pool = database.newPool(2);
-        var pekko = PekkoAccounts.ofEvents(database.url());
+        var pekko = PekkoAccounts.ofEventsTuned(database.url());
         var plain = new TalmaAccounts(database.store())) {
       database.execute(
           "create table totals (name text primary key, amount bigint) with (fillfactor = 50)");
@@ -70,7 +70,7 @@ public final class EventsProbe {
                       .withTypes(unread, read, totals.actors())
                       .withAskTimeout(Duration.ofMinutes(1)))) {
         for (int i = -DurableProbe.WARMUPS; i < Integer.parseInt(args[0]); i++) {
-          DurableProbe.print(i, "pekko-events", rate(pekko));
+          DurableProbe.print(i, "pekko-tuned", rate(pekko));
           DurableProbe.print(i, "plain", rate(plain));
           DurableProbe.print(i, "events", rate(accounts(system, unread)));
           DurableProbe.print(i, "projected", rate(accounts(system, read)));
