@@ -16,9 +16,12 @@ record ForkOptions(Collector collector, boolean compactHeaders, List<String> mor
   /// a measurement.
   private static final List<String> HEAP = List.of("-Xms1g", "-Xmx1g");
 
-  /// JMH and Pekko use sun.misc.Unsafe, and JDK 24 and later print a warning about it. This flag
-  /// prevents the warning. Talma does not use sun.misc.Unsafe.
-  private static final String UNSAFE = "--sun-misc-unsafe-memory-access=allow";
+  /// JMH and Pekko use `sun.misc.Unsafe`, about which the JDK would print a warning. Pekko's remoting
+  /// does not start without the JDK's internal `Unsafe`. Talma uses neither.
+  private static final List<String> UNSAFE =
+      List.of(
+          "--sun-misc-unsafe-memory-access=allow",
+          "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
 
   ForkOptions {
     more = List.copyOf(more);
@@ -51,7 +54,7 @@ record ForkOptions(Collector collector, boolean compactHeaders, List<String> mor
     var all = new ArrayList<String>(HEAP);
     all.add(collector.flag);
     all.add((compactHeaders ? "-XX:+" : "-XX:-") + "UseCompactObjectHeaders");
-    all.add(UNSAFE);
+    all.addAll(UNSAFE);
     all.addAll(more);
     all.addAll(jobOptions);
     return all;

@@ -12,7 +12,6 @@ enum Tuning {
       Side.PEKKO,
       Side.PEKKO_TUNED,
       config("blocking"),
-      "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
       "--add-opens=java.base/java.lang=ALL-UNNAMED"),
   PEKKO_MIXED(Side.PEKKO, Side.PEKKO_TUNED, config("mixed")),
   PEKKO_CLUSTER(Side.PEKKO, Side.PEKKO_TUNED, config("cluster")),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.talma.benchmarks.cluster.FirstMessagesProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 /// Tests that every row can be measured. Does not check the figures.
 @Tag("long")
 final class CatalogueTest {
+  private static final Effort BRIEF =
+      new Effort("test", 1, 0, Duration.ZERO, 1, Duration.ofMillis(1), 1);
 
   @BeforeAll
   static void allowBenchmarksMeanwhile() {
@@ -71,11 +74,19 @@ final class CatalogueTest {
 
   @Test
   @Timeout(120)
+  void pekkoReachesAnotherJvmWithTheCommonOptions() throws Exception {
+    var job = new Job.Probe(FirstMessagesProbe.class.getName(), List.of("pekko"), List.of());
+    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks())) {
+      assertEquals(1, jobRunner.run(job).size());
+    }
+  }
+
+  @Test
+  @Timeout(120)
   void the_script_for_the_beam_has_its_rows() throws Exception {
     assumeTrue(
         JobRunner.hasBeam(), "Erlang is not installed; install it with apt install erlang-base");
-    var brief = new Effort("test", 1, 0, Duration.ZERO, 1, Duration.ofMillis(1), 1);
-    try (var jobRunner = new JobRunner(brief, Options.parse().forks())) {
+    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks())) {
       for (var job : jobs(Job.Beam.class).filter(job -> !job.row().equals("skynet")).toList()) {
         List<Sample.Named> samples = jobRunner.run(job);
         assertFalse(samples.isEmpty(), job.row());
