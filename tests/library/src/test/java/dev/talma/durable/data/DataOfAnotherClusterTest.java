@@ -54,11 +54,14 @@ class DataOfAnotherClusterTest extends DataTestBase {
     }
   }
 
+  /// A system without a cluster runs the types to which it sends. So the transaction commits only after
+  /// the end of that system, which could otherwise handle the message.
   private void sendFromJob() throws SQLException {
-    try (var job = ActorSystem.create("job", s -> s.withStore(stores.get()));
-        Connection connection = source.getConnection()) {
+    try (Connection connection = source.getConnection()) {
       connection.setAutoCommit(false);
-      Transactions.of(job).send(connection, Order.PLAIN, "1", new Order.Note("charge"));
+      try (var job = ActorSystem.create("job", s -> s.withStore(stores.get()))) {
+        Transactions.of(job).send(connection, Order.PLAIN, "1", new Order.Note("charge"));
+      }
       connection.commit();
     }
   }
