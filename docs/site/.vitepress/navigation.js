@@ -98,6 +98,8 @@ const PARTS = {
       Problems: 'docs/reference/problems.md',
       Repairs: 'docs/reference/repairs.md',
       Deploys: 'docs/reference/deploys.md',
+      Shutdown: 'docs/reference/shutdown.md',
+      Kubernetes: 'docs/reference/kubernetes.md',
       'Rehearsals and exports': 'docs/reference/rehearsal.md',
       Observer: 'docs/reference/observer.md',
       'Command line': 'docs/reference/cli.md',

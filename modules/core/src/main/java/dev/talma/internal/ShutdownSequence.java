@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The phases of a shutdown, for `close()`, a node and the exit hook. `docs/reference/deploys.md` has
+/// The phases of a shutdown, for `close()`, a node and the exit hook. `docs/reference/shutdown.md` has
 /// them as a table. A phase gets its time from the [ShutdownDeadline].
 ///
 /// *Threading*: any thread. The first caller of [#close()] runs the phases.
