@@ -42,7 +42,7 @@
 
   <properties>
     <!-- The number of the release that this code is, or will become. -->
-    <talma.release>14</talma.release>
+    <talma.release>15</talma.release>
 
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->

@@ -17,10 +17,4 @@ public interface References {
   ///
   /// @param actor the identity of the actor
   ActorRef<?> refer(ActorId actor);
-
-  /// {@return whether a node with the last release of Talma may read what is stored now} A value that only
-  /// this release can read is then rejected. False by default.
-  default boolean hasOlderNodes() {
-    return false;
-  }
 }

@@ -88,7 +88,7 @@ record StoreReader(ActorSystem system) {
   /// A [StoredJob].
   ///
   /// @param left the time until its next scheduled run is due
-  /// @param due when that run is due; empty from a node of release 13
+  /// @param due when that run is due; always present
   record Job(
       String name,
       String schedule,

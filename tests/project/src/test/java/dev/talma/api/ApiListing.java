@@ -53,7 +53,8 @@ final class ApiListing {
       Pattern.compile(
           """
           dev\\.talma\\.
-          ( observer\\.ObserverProtocol
+          ( durable\\.(References|Translator)
+          | observer\\.ObserverProtocol
           | otp\\.ServerProtocol
           | spring\\.SecurityReset
           | ActorType:\\scompanion

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.codec.format.types.ByteOutput;
-import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.UnreadableStateException;
 import java.time.DayOfWeek;
 import java.util.Arrays;
@@ -57,16 +55,10 @@ class StoredValuesTest {
 
   @Test
   @Tag("CC-1")
-  void nullsSurviveButDoNotGoToAnOlderNode() {
+  void nullsSurviveTheStoreAndTheWire() {
     assertEquals(GAPS, Versions.upgraded(GAPS, Gaps.class));
     assertEquals(GAPS, Versions.sent(GAPS, Gaps.class));
     assertEquals(new Last(7), Versions.sent(GAPS, Last.class));
-    var schema = Versions.schema(Gaps.class);
-    var older = schema.peer(schema.table(), "node-2", true);
-    assertFails(
-        UnwritableException.class,
-        "Upgrade all nodes",
-        () -> older.write(GAPS, new ByteOutput(999), new NamedRefs()));
   }
 
   @Test

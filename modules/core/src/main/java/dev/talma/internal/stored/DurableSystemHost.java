@@ -102,13 +102,6 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
   }
 
   @Override
-  public boolean hasOlderNodes() {
-    SystemStorage storage = system.storageIfAny();
-    return system.extension().filter(it -> it.hasOlderNodes()).isPresent()
-        || (storage != null && storage.hasOlderInstances());
-  }
-
-  @Override
   public Collection<ActorType<?>> knownTypes() {
     return system.registry().knownTypes();
   }

@@ -61,9 +61,9 @@ export function callLines(view, { lines, leftOut }, now) {
  * @param {number} entry
  */
 function unread({ shown: { facts } }, entry) {
-  const id = facts.parkedSignals?.[entry];
+  const id = facts.parkedSignals[entry];
   if (id !== undefined) return a({ class: "link", href: `#store?${new URLSearchParams({ parked: id })}` }, "unread, parked");
-  return facts.isOpen || !facts.parkedSignals ? "unread" : "unread, not parked";
+  return facts.isOpen ? "unread" : "unread, not parked";
 }
 
 /**

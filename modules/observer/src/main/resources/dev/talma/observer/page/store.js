@@ -24,7 +24,7 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
  *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[],
- *   hasMoreReminders?: boolean | null, hasMoreActions?: boolean | null }} Inventory
+ *   hasMoreReminders: boolean, hasMoreActions: boolean }} Inventory
  * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
  * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[], steps?: Record<string, import("./workflow.js").Running> }} Pulse
  * @typedef {{ view: string, place: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State

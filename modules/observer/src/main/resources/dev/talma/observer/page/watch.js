@@ -5,7 +5,7 @@ import { clock, tag } from "./parts.js";
 
 const { p } = tag;
 
-/** @typedef {{ type: string, time: number, listensSince?: string | null }} Reply */
+/** @typedef {{ type: string, time: number, listensSince: string }} Reply */
 
 /** A node needs 5 s to see that an actor is stuck, and its last look may be 0.9 s old. */
 const FOR_STUCK = 5900;
@@ -31,8 +31,8 @@ export function watch(nodes) {
   for (const [node, { type, time, listensSince }] of Object.entries(nodes)) {
     if (type !== "Pulse") continue;
     const known = listeners.get(node);
-    const isNewAgent = Boolean(listensSince) && known?.since !== listensSince;
-    if (listensSince && isNewAgent) listeners.set(node, { since: listensSince, hasForgotten: known !== undefined });
+    const isNewAgent = known?.since !== listensSince;
+    if (isNewAgent) listeners.set(node, { since: listensSince, hasForgotten: known !== undefined });
     const before = series.get(node);
     series.set(node, { first: before === undefined || isNewAgent || time - before.last > MAX_GAP ? time : before.first, last: time });
   }
@@ -46,8 +46,8 @@ export const isLooking = () => series.size === 0 || [...series.values()].some(({
  * @param {[string, Reply][]} nodes
  */
 export function listeningSince(nodes) {
-  const times = nodes.map(([, { listensSince }]) => Date.parse(listensSince ?? ""));
-  return times.length === 0 || times.some(Number.isNaN) ? "since the nodes last began to listen" : `since ${clock(Math.max(...times))}`;
+  const times = nodes.map(([, { listensSince }]) => Date.parse(listensSince));
+  return times.length === 0 ? "since the nodes last began to listen" : `since ${clock(Math.max(...times))}`;
 }
 
 /**

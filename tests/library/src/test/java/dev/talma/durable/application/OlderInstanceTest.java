@@ -1,22 +1,19 @@
 package dev.talma.durable.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.durable.Storage;
-import dev.talma.testkit.Await;
+import dev.talma.durable.Translator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// An instance stores nothing that a running instance of an older release cannot read.
+/// An instance of the last release limits nothing that an instance of this release stores.
 @Tag("gate")
 class OlderInstanceTest extends Service {
   record Bag(List<String> items) implements Request<Bag, Integer> {}
@@ -37,33 +34,20 @@ class OlderInstanceTest extends Service {
 
   @Test
   @Tag("CC-1")
-  void newValuesWaitUntilTheOlderInstanceHasLeft() {
-    ActorSystem first = start("first", bags);
-    assertEquals(2, first.actor(bags, "alone").ask(WITH_NULL));
-    ActorSystem second = start("second", bags);
-    assertEquals(2, second.actor(bags, "beside an equal").ask(WITH_NULL));
-    first.close();
-    second.close();
-
+  void nullsAndUndeclaredValuesAreStoredBesideTheLastRelease() {
+    start("first", bags).actor(bags, "ada").ask(new Bag(List.of()));
     sql(
-        "insert into talma_instance values (7, 'old (process 1)', '{other}', null, 0, now() + interval '1 hour')");
+        "insert into talma_instance values (7, 'old (process 1, release 14)', '{other}', null, 0, now() + interval '1 hour')");
     ActorSystem next = start("next", bags);
-    assertThrows(AskException.class, () -> next.actor(bags, "ada").ask(WITH_NULL));
-    assertEquals(
-        List.of(), sql("select body from talma_state where name = 'ada' and body is not null"));
-    String why =
-        assertThrows(
-                IllegalArgumentException.class,
-                () ->
-                    Storage.of(next)
-                        .translator("bag")
-                        .writeValues(Map.of("content", new Bag(List.of()))))
-            .getMessage();
-    assertTrue(why.contains("Upgrade all nodes first"), why);
-
-    sql("delete from talma_instance where id = 7");
-    Await.untilPasses(
-        PATIENCE, () -> assertEquals(false, Storage.of(next).references().hasOlderNodes()));
     assertEquals(2, next.actor(bags, "bob").ask(WITH_NULL));
+    Translator translator = Storage.of(next).translator("bag");
+    Map<String, Object> values = Map.of("content", WITH_NULL);
+    assertEquals(values, translator.readValues(translator.writeValues(values)));
+  }
+
+  @Test
+  void instanceNamesItsReleaseAsTheLastReleaseExpects() {
+    start("shop", bags).actor(bags, "ada").ask(WITH_NULL);
+    assertEquals(1, sql("select id from talma_instance where name ~ ', release \\d+\\)'").size());
   }
 }

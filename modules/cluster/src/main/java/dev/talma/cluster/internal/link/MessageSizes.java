@@ -41,7 +41,7 @@ public final class MessageSizes {
   public int of(Object message) {
     PeerCodec own = codec;
     if (own == null) {
-      own = schema.peer(schema.table(), "this node", /* isOlder= */ false);
+      own = schema.peer(schema.table(), "this node");
       codec = own;
     }
     var out = new ByteOutput(MessageFrameCodec.MAX_FRAME);

@@ -10,7 +10,6 @@ import dev.talma.cluster.internal.link.ReliableChannel;
 import dev.talma.cluster.internal.link.TypeCompatibilityCheck;
 import dev.talma.cluster.internal.transport.ChannelResumeState;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
-import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.cluster.internal.transport.SessionListener;
@@ -167,8 +166,7 @@ final class PeerLinkRegistry implements SessionListener {
   private Contact createLink(Session session) {
     NodeId peer = session.peer();
     PeerTypeCatalog catalog = PeerTypeCatalog.read(session.handshakeData());
-    boolean isOlder = session.version() < ProtocolVersions.KNOWN.newest();
-    PeerCodec codec = schema.peer(catalog.table(), peer.name(), isOlder);
+    PeerCodec codec = schema.peer(catalog.table(), peer.name());
     PeerLink link =
         linkFactory.apply(new ReliableChannel(peer, session.resumeState().id(), limits), codec);
     InboundFrameExecutor executor =

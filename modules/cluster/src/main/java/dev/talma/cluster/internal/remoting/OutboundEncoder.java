@@ -376,11 +376,9 @@ public final class OutboundEncoder {
     return link.isPresent();
   }
 
-  /// Sends a [NodeMessage.Full] to a node, if that node knows it.
+  /// Sends a [NodeMessage.Full] to a node.
   public void tellFull(PeerLink link, boolean isFull) {
-    if (link.channel().version() >= NodeMessage.Full.SINCE_VERSION) {
-      sendSurely(link, frame(link, new NodeMessage.Full(isFull)));
-    }
+    sendSurely(link, frame(link, new NodeMessage.Full(isFull)));
   }
 
   private Session.Frame frame(PeerLink link, NodeMessage nodeMessage) {

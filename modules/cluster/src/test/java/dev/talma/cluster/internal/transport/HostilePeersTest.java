@@ -98,12 +98,12 @@ final class HostilePeersTest {
     try (var raw = raw(a)) {
       var hello = RawPeer.hello("test", new NodeId("x", "1"));
       raw.sayHello(
-          new Hello(new ProtocolVersions(9, 10), "test", hello.node(), hello.address(), 4096));
+          new Hello(new ProtocolVersions(10, 11), "test", hello.node(), hello.address(), 4096));
       raw.readMagic();
       var answer = raw.read();
       assertEquals(HandshakeRejection.VERSION.code(), answer.payload()[0]);
       assertEquals(
-          "%s knows the protocol between nodes up to version 8, and x#1 needs at least version 9, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
+          "%s knows the protocol between nodes up to version 9, and x#1 needs at least version 10, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
               .formatted(a.id(), a.id()),
           answer.sentence());
     }

@@ -7,7 +7,6 @@ import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.TypeNormalizer;
-import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.spi.PlainText;
 import java.lang.reflect.Field;
@@ -47,10 +46,6 @@ public final class UndeclaredValues {
 
   /// See [dev.talma.durable.Translator#writeValues].
   public String write(Map<String, Object> values) {
-    if (references.hasOlderNodes()) {
-      throw new UnwritableException(
-          "A node with an older release of Talma cannot read such a value. Upgrade all nodes first");
-    }
     Map<String, JsonNode> all = new LinkedHashMap<>();
     values.forEach((role, value) -> {
       Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();

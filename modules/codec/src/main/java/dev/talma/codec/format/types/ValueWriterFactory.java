@@ -66,7 +66,7 @@ public final class ValueWriterFactory {
       int count = elements.size();
       boolean hasNull = allowsNull && hasNull(elements);
       to.enter(where);
-      to.count(count, hasNull, each);
+      to.count(count, hasNull);
       for (Object it : elements) {
         write(writer, it, hasNull, each, to);
         count--;
@@ -90,7 +90,7 @@ public final class ValueWriterFactory {
       int count = map.size();
       boolean hasNull = allowsNull && hasNull(map.values());
       to.enter(where);
-      to.count(count, hasNull, eachValue);
+      to.count(count, hasNull);
       for (Map.Entry<?, ?> it : map.entrySet()) {
         write(keys, it.getKey(), false, eachKey, to);
         write(values, it.getValue(), hasNull, eachValue, to);
@@ -139,7 +139,7 @@ public final class ValueWriterFactory {
       int count = Array.getLength(value);
       boolean hasNull = allowsNull && hasNull(Arrays.asList((Object[]) value));
       to.enter(where);
-      to.count(count, hasNull, each);
+      to.count(count, hasNull);
       for (int i = 0; i < count; i++) {
         write(writer, Array.get(value, i), hasNull, each, to);
       }
