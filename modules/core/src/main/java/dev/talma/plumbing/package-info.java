@@ -8,6 +8,7 @@
 /// - [HiddenOptions] has the options of types and settings that only Talma's modules set, such as a
 ///   [Companion] or a [SqlCall].
 /// - [ActorInspection], [LoadRecording] and [RecentCrash] are for the observer.
+/// - [Values] says which values of the JDK are immutable.
 /// - [SafeToString], [LogThrottle] and [SneakyThrow] are for the logs and exceptions of all
 ///   modules.
 @NullMarked

@@ -9,6 +9,7 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.util.Currency;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +44,11 @@ public final class JdkValues {
 
   public static @Nullable SubstituteConversion of(Class<?> type) {
     return ALL.get(type);
+  }
+
+  /// {@return the classes that have a conversion}
+  public static Set<Class<?>> classes() {
+    return ALL.keySet();
   }
 
   private static <T> SubstituteConversion text(
