@@ -1136,18 +1136,18 @@ INSERT INTO public.seen VALUES ('p2 depot');
 -- Data for Name: talma_action; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_action VALUES ('trip', 'called-off', '1799464645203365-e23233c2-2307-43cb-9a62-a5ad954dfaca', '47860475-d020-4a75-b78b-8ed8db4dde23', '2026-01-01 00:00:00+00', 'night shift', 'cancel', 'cancel the workflow trip:called-off', 'ticket 815', 'WAITING: the wait for the message "Go"', '', 'DONE', '', 'trip', 'called-off', '2026-04-01 00:00:00+00');
-INSERT INTO public.talma_action VALUES ('inspection', 'job', '1799464699152868-eca76cd5-ecc3-4500-bbad-fc76856695d3', '', '2026-01-01 00:00:00+00', 'ada', 'pause-job', 'pause the job inspection', '', 'active', '', 'DONE', '', 'inspection', 'job', '2026-04-01 00:00:00+00');
+INSERT INTO public.talma_action VALUES ('trip', 'called-off', '1799548228853119-11dcf1d2-c4ee-4d7d-a5ec-2bfad84abf5d', '8d0a91db-2022-4aa0-b7df-5b43cd0ddd33', '2026-01-01 00:00:00+00', 'night shift', 'cancel', 'cancel the workflow trip:called-off', 'ticket 815', 'WAITING: the wait for the message "Go"', '', 'DONE', '', 'trip', 'called-off', '2026-04-01 00:00:00+00');
+INSERT INTO public.talma_action VALUES ('inspection', 'job', '1799548251040892-5c4dbc2a-481d-4c2a-a5cd-c63d514b7909', '', '2026-01-01 00:00:00+00', 'ada', 'pause-job', 'pause the job inspection', '', 'active', '', 'DONE', '', 'inspection', 'job', '2026-04-01 00:00:00+00');
 
 
 --
 -- Data for Name: talma_batch; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (1, 'parcel', 1, '2025-12-31 23:00:00.00838+00', 1);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (2, 'parcel', 1, '2025-12-31 23:00:00.006218+00', 2);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (3, 'parcel', 1, '2026-01-01 00:00:00.008471+00', NULL);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (4, 'parcel', 1, '2026-01-01 00:00:00.00657+00', NULL);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (1, 'parcel', 1, '2025-12-31 23:00:00.006285+00', 1);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (2, 'parcel', 1, '2025-12-31 23:00:00.000967+00', 2);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (3, 'parcel', 1, '2026-01-01 00:00:00.005937+00', NULL);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (4, 'parcel', 1, '2026-01-01 00:00:00.009568+00', NULL);
 
 
 --
@@ -1170,6 +1170,7 @@ INSERT INTO public.talma_ended VALUES ('invoice', 'rejected', 'FAILED', '2025-12
 INSERT INTO public.talma_ended VALUES ('booking', 'unreleased', 'FAILED', '2026-01-01 00:00:00+00');
 INSERT INTO public.talma_ended VALUES ('booking', 'paid', 'FAILED', '2026-01-01 00:00:00+00');
 INSERT INTO public.talma_ended VALUES ('label', '1', 'ABANDONED', '2026-01-01 00:00:00+00');
+INSERT INTO public.talma_ended VALUES ('label', '2', 'ABANDONED', '2026-01-01 00:00:00+00');
 INSERT INTO public.talma_ended VALUES ('shipment', 'charged', 'ABANDONED', '2026-01-01 00:00:00+00');
 INSERT INTO public.talma_ended VALUES ('shipment', 'only parcel', 'DONE', '2026-01-01 00:00:00+00');
 INSERT INTO public.talma_ended VALUES ('shipment', 'first run', 'FAILED', '2026-01-01 00:00:00+00');
@@ -1193,18 +1194,18 @@ INSERT INTO public.talma_entry VALUES ('hotel', 'open', 1, 'INPUT java.lang.Stri
 INSERT INTO public.talma_entry VALUES ('hotel', 'open', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'open', 3, 'START - hotel:open', 'true', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('hotel', 'open', 3, 'STEP java.lang.String book', '"room in Oslo"', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('trip', 'open', 4, 'ENDED java.lang.String a970c1fd-7d51-40ea-be5f-05c5b4429664 hotel:open', '"room in Oslo"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('trip', 'open', 4, 'ENDED java.lang.String 9e823559-4c7e-4641-91cc-f98df696cf19 hotel:open', '"room in Oslo"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'open', 5, 'JOIN - hotel:open', '0', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 1, 'INPUT java.lang.String input', '"Rome"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 1, 'INPUT java.lang.String input', '"Rome"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 3, 'STEP java.lang.String book', '"room in Rome"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 3, 'START - hotel:called-off', 'true', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 4, 'ENDED java.lang.String 47860475-d020-4a75-b78b-8ed8db4dde23 hotel:called-off', '"room in Rome"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 3, 'STEP java.lang.String book', '"room in Rome"', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 4, 'ENDED java.lang.String 8d0a91db-2022-4aa0-b7df-5b43cd0ddd33 hotel:called-off', '"room in Rome"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 5, 'JOIN - hotel:called-off', '0', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 6, 'RECEIVE !cancelled Go', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 7, 'THROW !failed CANCELLED', '{"exception":"dev.talma.workflow.WorkflowCancelledException","message":"Cancelled at the wait for the message \"Go\"","trace":"dev.talma.workflow.WorkflowCancelledException: Cancelled at the wait for the message \"Go\"\n\tat dev.talma.workflow.PackageAccess.cancelled(PackageAccess.java:40)\n\tat java.base/java.util.Optional.map(Optional.java:260)\n\tat dev.talma.workflow.internal.run.CancellationScope.cancellation(CancellationScope.java:97)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:84)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:60)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO hotel:called-off');
+INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 7, 'THROW !failed CANCELLED', '{"exception":"dev.talma.workflow.WorkflowCancelledException","message":"Cancelled at the wait for the message \"Go\"","trace":"dev.talma.workflow.WorkflowCancelledException: Cancelled at the wait for the message \"Go\"\n\tat dev.talma.workflow.PackageAccess.cancelled(PackageAccess.java:40)\n\tat java.base/java.util.Optional.map(Optional.java:260)\n\tat dev.talma.workflow.internal.run.CancellationScope.cancellation(CancellationScope.java:97)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:85)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:61)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO hotel:called-off');
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 8, 'UNDO - hotel:called-off', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('payout', 'late', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('payout', 'late', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1214,7 +1215,7 @@ INSERT INTO public.talma_entry VALUES ('invoice', 'open', 3, 'STEP - card', 'nul
 INSERT INTO public.talma_entry VALUES ('invoice', 'open', 4, 'STEP - book', 'null', '1767225595000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 1, 'INPUT java.lang.String input', '"ada"', '1767225595000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225595000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 3, 'STEP !failed card', '{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$0(Invoices.java:67)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:65)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225595000 0 1', 'STEP wallet');
+INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 3, 'STEP !failed card', '{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$0(Invoices.java:67)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:65)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225595000 0 1', 'STEP wallet');
 INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 4, 'STEP - wallet', 'null', '1767225595000 0 1', 'STEP book');
 INSERT INTO public.talma_entry VALUES ('invoice', 'fallback', 5, 'STEP - book', 'null', '1767225595000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'helpless', 1, 'INPUT java.lang.String input', '"ada"', '1767225595000 0 0', NULL);
@@ -1223,8 +1224,8 @@ INSERT INTO public.talma_entry VALUES ('invoice', 'helpless', 3, 'STEP - card', 
 INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 1, 'INPUT java.lang.String input', '"ada"', '1767225595000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225595000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 3, 'STEP - card', 'null', '1767225595000 0 1', 'STEP book');
-INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 4, 'STEP !failed book', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no such account","trace":"dev.talma.workflow.WorkflowFailedException: no such account\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:95)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225595000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"book\" has failed: no such account","trace":"dev.talma.workflow.StepFailedException: The step \"book\" has failed: no such account\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225595000 0 0', 'UNDO card');
+INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 4, 'STEP !failed book', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no such account","trace":"dev.talma.workflow.WorkflowFailedException: no such account\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:95)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225595000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"book\" has failed: no such account","trace":"dev.talma.workflow.StepFailedException: The step \"book\" has failed: no such account\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225595000 0 0', 'UNDO card');
 INSERT INTO public.talma_entry VALUES ('invoice', 'rejected', 6, 'UNDO - card', 'null', '1767225595000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'successor', 1, 'INPUT java.lang.String input', '"ada"', '1767225595000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('invoice', 'successor', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225595000 0 0', NULL);
@@ -1240,11 +1241,11 @@ INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 1, 'INPUT java.lang
 INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225598000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 3, 'STEP - charge', 'null', '1767225598000 0 1', 'STEP seat');
 INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 4, 'STEP - seat', 'null', '1767225598000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"sold out","trace":"dev.talma.workflow.WorkflowFailedException: sold out\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:59)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225598000 0 0', 'UNDO charge');
+INSERT INTO public.talma_entry VALUES ('booking', 'hanging', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"sold out","trace":"dev.talma.workflow.WorkflowFailedException: sold out\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:59)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225598000 0 0', 'UNDO charge');
 INSERT INTO public.talma_entry VALUES ('booking', 'late', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'late', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'late', 3, 'STEP !failed charge', '{"exception":"java.io.IOException","message":"the answer is lost","trace":"java.io.IOException: the answer is lost\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:74)\n\tat dev.talma.upgrade.Bookings.lambda$book$0(Bookings.java:51)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:49)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'late', 4, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"charge\" has failed: java.io.IOException: the answer is lost","trace":"dev.talma.workflow.StepFailedException: The step \"charge\" has failed: java.io.IOException: the answer is lost\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:49)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
+INSERT INTO public.talma_entry VALUES ('booking', 'late', 3, 'STEP !failed charge', '{"exception":"java.io.IOException","message":"the answer is lost","trace":"java.io.IOException: the answer is lost\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:74)\n\tat dev.talma.upgrade.Bookings.lambda$book$0(Bookings.java:51)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:49)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('booking', 'late', 4, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"charge\" has failed: java.io.IOException: the answer is lost","trace":"dev.talma.workflow.StepFailedException: The step \"charge\" has failed: java.io.IOException: the answer is lost\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:49)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
 INSERT INTO public.talma_entry VALUES ('booking', 'offline', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'offline', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'offline', 3, 'STEP - charge', 'null', '1767225600000 0 1', 'STEP seat');
@@ -1253,18 +1254,18 @@ INSERT INTO public.talma_entry VALUES ('booking', 'offline', 5, 'ENDED !pivot pa
 INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 3, 'STEP - charge', 'null', '1767225600000 0 1', 'STEP seat');
-INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 4, 'STEP !failed seat', '{"exception":"java.io.IOException","message":"the answer is lost","trace":"java.io.IOException: the answer is lost\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:74)\n\tat dev.talma.upgrade.Bookings.lambda$book$2(Bookings.java:57)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:56)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"seat\" has failed: java.io.IOException: the answer is lost","trace":"dev.talma.workflow.StepFailedException: The step \"seat\" has failed: java.io.IOException: the answer is lost\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:56)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
+INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 4, 'STEP !failed seat', '{"exception":"java.io.IOException","message":"the answer is lost","trace":"java.io.IOException: the answer is lost\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:74)\n\tat dev.talma.upgrade.Bookings.lambda$book$2(Bookings.java:57)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:56)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"seat\" has failed: java.io.IOException: the answer is lost","trace":"dev.talma.workflow.StepFailedException: The step \"seat\" has failed: java.io.IOException: the answer is lost\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:56)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
 INSERT INTO public.talma_entry VALUES ('booking', 'unreleased', 6, 'UNDO - charge', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'paid', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'paid', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'paid', 3, 'STEP - charge', 'null', '1767225600000 0 1', 'STEP seat');
 INSERT INTO public.talma_entry VALUES ('booking', 'paid', 4, 'STEP - seat', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('booking', 'paid', 5, 'ENDED !pivot paid', 'null', '1767225600000 0 3', 'STEP ticket');
-INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP last');
-INSERT INTO public.talma_entry VALUES ('job', 'ordered', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'paid', 6, 'STEP !refused ticket', '{"exception":"dev.talma.workflow.StepRejectedException","message":"no such address","trace":"dev.talma.workflow.StepRejectedException: no such address\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:78)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":true}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('booking', 'paid', 7, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no ticket","trace":"dev.talma.workflow.WorkflowFailedException: no ticket\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:65)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'exchange', 1, 'INPUT java.lang.String input', '"exchange"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('booking', 'paid', 6, 'STEP !refused ticket', '{"exception":"dev.talma.workflow.StepRejectedException","message":"no such address","trace":"dev.talma.workflow.StepRejectedException: no such address\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:78)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":true}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('booking', 'paid', 7, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no ticket","trace":"dev.talma.workflow.WorkflowFailedException: no ticket\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:65)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('deposit', '1', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('deposit', '1', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('deposit', '1', 3, 'ENDED !replied askOnce deposit-bank:ada 38f0f649-bc20-394f-9f79-5b4c2d0260e9', '4711', '1767225600000 0 1', NULL);
@@ -1274,6 +1275,21 @@ INSERT INTO public.talma_entry VALUES ('deposit', '1', 6, 'ENDED !replied askOnc
 INSERT INTO public.talma_entry VALUES ('deposit', '1', 7, 'ENDED !replied Deliver deposit:other d2b444c6-96c1-3f3d-86fc-97c0e7dc001a', '{"reason":"NOT_STARTED","refusal":"The message \"1\" was not delivered. The workflow deposit:other was not started, or its start is still on its way, or it was deleted after its retention","isTemporary":false}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('label', '1', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('label', '1', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('label', '2', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('label', '2', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('label', 'reprint', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('label', 'reprint', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('label', 'reprint', 3, 'STEP java.lang.String print', '"ddc36396-c849-324f-9610-3795864326b7"', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 1, 'INPUT java.lang.String input', '"calls"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 3, 'ENDED !threw askOnce insurer:north f96e1b5a-3b35-38c2-8840-d1df4baf7fe3', '{"type":"dev.talma.TargetStoppedException","message":"wallets:/insurer:north crashed before it replied to dev.talma.upgrade.Claims$Review: java.lang.IllegalStateException: no files","fields":{},"cause":{"type":"java.lang.IllegalStateException","message":"no files","fields":{},"cause":null}}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 4, 'ENDED !threw askOnce insurer:north f96e1b5a-3b35-38c2-8840-d1df4baf7fe3', '{"type":"java.lang.IllegalStateException","message":"no files","fields":{},"cause":null}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 5, 'ENDED !threw askOnce insurer:south f96e1b5a-3b35-38c2-8840-d1df4baf7fe3', '{"type":"dev.talma.NotAnsweredException","message":"wallets:/insurer:south handled dev.talma.upgrade.Claims$Review and did not reply. It has to call ctx.reply, or ctx.deferReply to reply later, before it goes on to the next message","fields":{},"cause":null}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 6, 'ENDED !replied Start claim:erased 328b8239-b4d7-3efc-911f-fd968a25c688', '{"reason":null,"refusal":null,"isTemporary":false}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 7, 'ENDED !replied Deliver claim:erased d2b444c6-96c1-3f3d-86fc-97c0e7dc001a', '{"reason":null,"refusal":null,"isTemporary":false}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'calls', 8, 'ENDED !replied Cancel claim:erased 328b8239-b4d7-3efc-911f-fd968a25c688', '{"reason":null,"refusal":null,"isTemporary":false}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'rejected', 1, 'INPUT java.lang.String input', '"rejected"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('claim', 'rejected', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 1, 'INPUT java.lang.String input', '"legacy"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'of ada', 1, 'INPUT java.lang.String input', '"wait"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'of ada', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1292,30 +1308,26 @@ INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 3, 'ENDED !pivot
 INSERT INTO public.talma_entry VALUES ('shipment', 'only parcel', 1, 'INPUT java.lang.String input', '"parcel"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'only parcel', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 4, 'START - shipment:only parcel', 'false', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 5, 'ENDED java.lang.String 319095f5-2d5c-4d3e-aec5-9fa258a6412c shipment:only parcel', '"shipped"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 5, 'ENDED java.lang.String 2abe4363-3d16-4d0b-844c-fe1cdc8f6b14 shipment:only parcel', '"shipped"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 6, 'JOIN - shipment:only parcel', '0', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 7, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 1, 'INPUT java.lang.String input', '"parent"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 4, 'STEP dev.talma.upgrade.Jobs$Receipt last', '{"step":"last","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'ordered', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 7, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 3, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 3, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'third run', 1, 'INPUT java.lang.String input', '"parent"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'third run', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 1, 'INPUT java.lang.String input', '"wait"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'exchange', 1, 'INPUT java.lang.String input', '"exchange"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'exchange', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid dac5f3ae-9237-3ba3-97e5-0d78cb056bf1', '{"cents":1}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid 18e8c48b-db7a-39c9-9283-5d1dd1a7bcee', '{"cents":1}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 1, 'INPUT java.lang.String input', '"unread"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 3, 'STEP - address', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 4, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid payment', '{"cents":80}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid payment', '{"cents":80}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 5, 'MESSAGE dev.talma.upgrade.Shipments$Go Go go', '{}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 6, 'RECEIVE - Go', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 4, 'STEP - address', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 2, 'MESSAGE dev.talma.upgrade.Shipments$Go Go 1', '{}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 3, 'RECEIVE - Go', 'null', '1767225600000 0 0', 'STEP charge');
-INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 4, 'STEP !failed charge', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"a duplicate","trace":"dev.talma.workflow.WorkflowFailedException: a duplicate\n\tat dev.talma.upgrade.Shipments.lambda$chargeAndCatch$0(Shipments.java:166)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Shipments.chargeAndCatch(Shipments.java:163)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:112)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)","isFinal":true}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 4, 'STEP !failed charge', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"a duplicate","trace":"dev.talma.workflow.WorkflowFailedException: a duplicate\n\tat dev.talma.upgrade.Shipments.lambda$chargeAndCatch$0(Shipments.java:166)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Shipments.chargeAndCatch(Shipments.java:163)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:112)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)","isFinal":true}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BOOK_AND_FAIL"', '1767222000000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767222000000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767222000000 0 1', NULL);
@@ -1325,17 +1337,12 @@ INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 6, 'ADD_UNDO - h
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 7, 'STEP - hotel', 'null', '1767222000000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 8, 'ADD_UNDO - car', 'null', '1767222000000 0 0', 'STEP car');
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 9, 'STEP - car', 'null', '1767222000000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767222002962 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767222002962 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 5, 'ENDED java.util.List<java.lang.String> d1b0e4b5-4959-4782-af8b-eb4b5c119461 job:late-parent/child', '["first by old","last by old"]', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'ordered', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'changed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'changed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'changed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 10, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no visa","trace":"dev.talma.workflow.WorkflowFailedException: no visa\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:158)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767222000000 0 0', 'UNDO car');
+INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 10, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no visa","trace":"dev.talma.workflow.WorkflowFailedException: no visa\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:158)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767222000000 0 0', 'UNDO car');
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 11, 'UNDO - car', 'null', '1767222000000 0 1', 'UNDO hotel');
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767222002962 0 1', 'STEP part');
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767222002962 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767222003024 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767222003024 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767222003024 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767222003024 0 1', 'STEP part');
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP last');
@@ -1364,26 +1371,16 @@ INSERT INTO public.talma_entry VALUES ('job', 'paid', 1, 'INPUT dev.talma.upgrad
 INSERT INTO public.talma_entry VALUES ('job', 'paid', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'paid', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'ASK pay');
 INSERT INTO public.talma_entry VALUES ('job', 'paid', 4, 'ASK Deposit pay', '5', '1767225600000 0 1', 'STEP tip');
-INSERT INTO public.talma_entry VALUES ('job', 'paid', 5, 'STEP !failed tip', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"declined by old","trace":"dev.talma.workflow.WorkflowFailedException: declined by old\n\tat dev.talma.upgrade.Jobs.lambda$tip$0(Jobs.java:201)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:137)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:191)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:214)\n\tat dev.talma.upgrade.Jobs.tip(Jobs.java:196)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:160)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":true}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'paid', 6, 'RECEIVE !timeout Note', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"PARENT"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'START job:parent/child');
-INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'paid', 5, 'STEP !failed tip', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"declined by old","trace":"dev.talma.workflow.WorkflowFailedException: declined by old\n\tat dev.talma.upgrade.Jobs.lambda$tip$0(Jobs.java:201)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:137)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:191)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:214)\n\tat dev.talma.upgrade.Jobs.tip(Jobs.java:196)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:160)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":true}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'parent', 4, 'START - job:parent/child', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"LATE_PARENT"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'START job:late-parent/child');
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 4, 'START - job:late-parent/child', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'changed', 4, 'CHANGED - check', 'null', '1767225600000 0 0', 'STEP check');
-INSERT INTO public.talma_entry VALUES ('job', 'changed', 5, 'STEP dev.talma.upgrade.Jobs$Receipt check', '{"step":"check","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 5, 'ENDED java.util.List<java.lang.String> 7b766fd4-4091-40b3-9543-5bd606158994 job:late-parent/child', '["first by old","last by old"]', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'stuck', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BUG"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'stuck', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'stuck', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
@@ -1394,28 +1391,53 @@ INSERT INTO public.talma_entry VALUES ('job', 'crashed', 4, 'STEP dev.talma.upgr
 INSERT INTO public.talma_entry VALUES ('job', 'paying', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'paying', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'paying', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'ASK pay');
-INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP part');
 INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767225600000 0 1', 'STEP part');
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PARALLEL"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'offered', 3, 'STEP java.time.Instant offer', '"2026-01-04T00:00:00Z"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'family/child', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'family/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'family/child', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
-INSERT INTO public.talma_entry VALUES ('order', 'family', 3, 'START - order:family/child', 'true', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'declined', 6, 'UNDO - charge', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 3, 'ASYNC - stock', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 4, 'ASYNC - risk', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 5, 'ASYNC - tax', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 6, 'ENDED java.lang.String step 1 stock', '"stock by old"', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('desk', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"limited-order","name":"next"},"id":"adb694bb-8f81-4e66-a520-370655b8fc0b","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'docked', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'docked', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'docked', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'unused', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"PARENT"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'START job:parent/child');
+INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP last');
+INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 4, 'STEP dev.talma.upgrade.Jobs$Receipt last', '{"step":"last","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'ordered', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'ordered', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'ordered', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'changed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'changed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'changed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'changed', 4, 'CHANGED - check', 'null', '1767225600000 0 0', 'STEP check');
+INSERT INTO public.talma_entry VALUES ('job', 'changed', 5, 'STEP dev.talma.upgrade.Jobs$Receipt check', '{"step":"check","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'offered', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"OFFER"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'offered', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'offered', 3, 'STEP java.time.Instant offer', '"2026-01-04T00:00:00Z"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'family', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PARENT"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'family', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'family/child', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'family/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'family', 3, 'START - order:family/child', 'true', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'family/child', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'family/child', 4, 'STEP java.lang.String ship', '"ship by old"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'helpless', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'helpless', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1426,8 +1448,9 @@ INSERT INTO public.talma_entry VALUES ('order', 'origin', 3, 'STEP java.lang.Str
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
-INSERT INTO public.talma_entry VALUES ('order', 'declined', 4, 'STEP !failed ship', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no such address","trace":"dev.talma.workflow.WorkflowFailedException: no such address\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:43)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":true}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'declined', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"ship\" has failed: no such address","trace":"dev.talma.workflow.StepFailedException: The step \"ship\" has failed: no such address\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
+INSERT INTO public.talma_entry VALUES ('order', 'declined', 4, 'STEP !failed ship', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no such address","trace":"dev.talma.workflow.WorkflowFailedException: no such address\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:43)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":true}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'declined', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"ship\" has failed: no such address","trace":"dev.talma.workflow.StepFailedException: The step \"ship\" has failed: no such address\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
+INSERT INTO public.talma_entry VALUES ('order', 'declined', 6, 'UNDO - charge', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
@@ -1443,38 +1466,31 @@ INSERT INTO public.talma_entry VALUES ('order', 'pivot-stuck', 3, 'STEP java.lan
 INSERT INTO public.talma_entry VALUES ('order', 'pivot-stuck', 4, 'ENDED !pivot charged', 'null', '1767225600000 0 2', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'importing', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"IMPORT"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'importing', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'holder', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'holder', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-b', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-b', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-b"},"id":"f4577b62-a4d9-3b79-90cd-e3fa11dcfafe","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-b"},"id":"82fad7ee-8196-307b-bef0-43a2bc4b7002","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 2, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-a"},"id":"1e1d3f1c-8269-377c-b30a-909bf1bc17da","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'holder', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'holder', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-a', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-a', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 2, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-a"},"id":"fe4646b9-9248-377f-ba69-abc0d2e0111a","key":-6232971331865394562,"priority":0}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'urgent', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY_FIRST"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'urgent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 3, 'WAIT 1 -6232971331865394562', '{"workflow":{"type":"order","name":"urgent"},"id":"ac79900a-d7dd-3703-b511-01f1646f56d9","key":-6232971331865394562,"priority":1}', NULL, NULL);
-INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 3, 'WAIT 1 -6232971331865394562', '{"workflow":{"type":"order","name":"urgent"},"id":"629012c5-f89c-3bf5-9a79-baf34919c5eb","key":-6232971331865394562,"priority":1}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 4, 'STEP java.lang.String ship', '"ship by old"', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'next', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'next', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('desk', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"limited-order","name":"next"},"id":"acaa98f4-3089-4caa-b240-91c24ff91661","key":-6232971331865394562,"priority":0}', NULL, NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'docked', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'docked', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'offline', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'offline', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'docked', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 3, 'STEP !refused card', '{"exception":"dev.talma.workflow.StepRejectedException","message":"declined","trace":"dev.talma.workflow.StepRejectedException: declined\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:111)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225600000 0 1', 'STEP voucher');
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 3, 'STEP !refused card', '{"exception":"dev.talma.workflow.StepRejectedException","message":"declined","trace":"dev.talma.workflow.StepRejectedException: declined\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:111)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225600000 0 1', 'STEP voucher');
+INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 4, 'STEP - voucher', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'unused', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'unused', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 4, 'STEP - voucher', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'unused', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 4, 'STEP java.time.Instant front', '"2026-01-01T01:00:00Z"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 5, 'STEP java.time.Instant rear', '"2026-01-01T02:00:00Z"', '1767225600000 0 0', NULL);
@@ -1494,9 +1510,9 @@ INSERT INTO public.talma_event VALUES ('parcel', 'p3', 1, 4, 1, '2026-01-01 00:0
 -- Data for Name: talma_failure; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_failure VALUES ('db80ee89-4dae-3941-9df2-cb4c9c6981a6', 'vault', 'kim', 'vault', 'kim', NULL, 1886875458260485774, '2026-01-01 00:00:00+00', '{"type":"Audit"}', 'BEGUN', 1, 0, '2026-01-01 00:00:00+00', 'The receiver has deferred or forwarded this request, and its answer can no longer come');
-INSERT INTO public.talma_failure VALUES ('c60c27f3-fefe-3367-bbbc-d5cc91a4a0dc', 'shipment', 'unread', 'shipment', 'unread', NULL, 1886875469584732854, '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"payment","messageClass":"Paid","message":{"type":"dev.talma.upgrade.Shipments$Paid","json":" {\"cents\":80}"},"sent":null,"isFromActor":true,"isUnread":true,"caller":null}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'The workflow shipment:unread has ended after it had confirmed the message "payment". The function has not read this signal, and a retry can deliver it only to a fork. Pass it to another workflow or handle it by hand, and then discard it. If such signals may be lost, name their class in withExpendableMessages');
-INSERT INTO public.talma_failure VALUES ('6de6740a-264b-35a4-9861-d3bcd7a1495c', 'parcel', 'p1', 'parcel', 'told', NULL, 1886875485572116364, '2026-01-01 00:00:00+00', '{"type":"Note","text":"fragile"}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'java.lang.IllegalStateException: refused fragile
+INSERT INTO public.talma_failure VALUES ('13381527-4677-35c9-af1a-d25097ab604f', 'vault', 'kim', 'vault', 'kim', NULL, 1886963090404038890, '2026-01-01 00:00:00+00', '{"type":"Audit"}', 'BEGUN', 1, 0, '2026-01-01 00:00:00+00', 'The receiver has deferred or forwarded this request, and its answer can no longer come');
+INSERT INTO public.talma_failure VALUES ('915c5d03-9e1c-35af-9f88-f7b4ba4bc69f', 'shipment', 'unread', 'shipment', 'unread', NULL, 1886963098528663048, '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"payment","messageClass":"Paid","message":{"type":"dev.talma.upgrade.Shipments$Paid","json":" {\"cents\":80}"},"sent":null,"isFromActor":true,"isUnread":true,"caller":null}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'The workflow shipment:unread has ended after it had confirmed the message "payment". The function has not read this signal, and a retry can deliver it only to a fork. Pass it to another workflow or handle it by hand, and then discard it. If such signals may be lost, name their class in withExpendableMessages');
+INSERT INTO public.talma_failure VALUES ('5715d4b9-f789-3440-b97b-8c43c8c22a61', 'parcel', 'p1', 'parcel', 'told', NULL, 1886963103895291158, '2026-01-01 00:00:00+00', '{"type":"Note","text":"fragile"}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'java.lang.IllegalStateException: refused fragile
 Stack trace: java.lang.IllegalStateException
 	at dev.talma.upgrade.Parcels.handle(Parcels.java:109)
 	at dev.talma.StatefulHandler.handle(StatefulHandler.java:42)
@@ -1520,7 +1536,7 @@ Stack trace: java.lang.IllegalStateException
 	at dev.talma.internal.dispatch.Worker.work(Worker.java:178)
 	at dev.talma.internal.dispatch.Worker.run(Worker.java:126)
 	at java.base/java.lang.VirtualThread.run(VirtualThread.java:460)');
-INSERT INTO public.talma_failure VALUES ('d1fc8755-6b55-3b1b-9245-82f6e9b5a42c', 'station', 'north', 'station', 'office', NULL, 1886875496747179074, '2026-01-01 00:00:00+00', '{"type":"Report"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the printer is down
+INSERT INTO public.talma_failure VALUES ('875cb6fc-cc56-365c-9ad0-ab9133825398', 'station', 'north', 'station', 'office', NULL, 1886963106949576936, '2026-01-01 00:00:00+00', '{"type":"Report"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the printer is down
 Stack trace: java.io.IOException
 	at dev.talma.upgrade.Rentals.handle(Rentals.java:127)
 	at dev.talma.StatefulHandler.handle(StatefulHandler.java:42)
@@ -1532,7 +1548,7 @@ Stack trace: java.io.IOException
 	at dev.talma.internal.dispatch.Worker.work(Worker.java:178)
 	at dev.talma.internal.dispatch.Worker.run(Worker.java:126)
 	at java.base/java.lang.VirtualThread.run(VirtualThread.java:460)');
-INSERT INTO public.talma_failure VALUES ('53d02b6f-28f6-3fcb-aba0-174f7f99158b', 'basket', 'dan', 'basket', 'ivy', NULL, 1886875497394319718, '2026-01-01 00:00:00+00', '{"type":"Estimate"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the mail server is down
+INSERT INTO public.talma_failure VALUES ('5ccc5ea8-0299-37dc-8b4a-550b6e02e7d1', 'basket', 'dan', 'basket', 'ivy', NULL, 1886963107117716218, '2026-01-01 00:00:00+00', '{"type":"Estimate"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the mail server is down
 Stack trace: java.io.IOException
 	at dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)
 	at dev.talma.upgrade.Shipments.handle(Shipments.java:101)
@@ -1551,11 +1567,11 @@ Stack trace: java.io.IOException
 -- Data for Name: talma_inbox; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (1, 'shelf', 'south', '2027-01-09 03:17:20.888608+00', ' {"type": "Add", "count": 5, "article": "rice"}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (2, 'shelf', 'south', '2027-01-09 03:17:20.967927+00', ' {"type": "Add", "count": 6, "article": "rice"}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (3, 'restock', 'begun', '2027-01-09 03:17:21.163143+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"ada\"}"}}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (4, 'restock', 'waiting', '2027-01-09 03:17:21.241133+00', '{"type" : "Launch", "input" : {"type" : "dev.talma.upgrade.Shelves$Need", "json" : " {\"count\": 7, \"article\": \"tea\"}"}, "starter" : null}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'waiting', '2027-01-09 03:17:21.402573+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"bob\"}"}}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (1, 'shelf', 'south', '2027-01-10 02:30:27.262483+00', ' {"type": "Add", "count": 5, "article": "rice"}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (2, 'shelf', 'south', '2027-01-10 02:30:27.304606+00', ' {"type": "Add", "count": 6, "article": "rice"}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (3, 'restock', 'begun', '2027-01-10 02:30:27.344632+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"ada\"}"}}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (4, 'restock', 'waiting', '2027-01-10 02:30:27.379232+00', '{"type" : "Launch", "input" : {"type" : "dev.talma.upgrade.Shelves$Need", "json" : " {\"count\": 7, \"article\": \"tea\"}"}, "starter" : null}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'waiting', '2027-01-10 02:30:27.41455+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"bob\"}"}}');
 
 
 --
@@ -1563,14 +1579,14 @@ INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'wa
 --
 
 INSERT INTO public.talma_index VALUES ('wishes', 'ada', 'item', 'failed!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!');
-INSERT INTO public.talma_index VALUES ('basket', 'ada', '(life)', '947256ec-4c18-46fb-8c99-5fff3aaf02c2');
+INSERT INTO public.talma_index VALUES ('basket', 'ada', '(life)', '428cab2f-6eba-43a7-8a2b-092b9742788b');
 INSERT INTO public.talma_index VALUES ('parcel', 'p2', 'place', 'depot');
 INSERT INTO public.talma_index VALUES ('parcel', 'log', 'place', 'nowhere');
 INSERT INTO public.talma_index VALUES ('parcel', 'p1', 'place', 'van');
 INSERT INTO public.talma_index VALUES ('parcel', 'p3', 'place', 'depot');
 INSERT INTO public.talma_index VALUES ('parcel', 'counted', 'place', 'nowhere');
 INSERT INTO public.talma_index VALUES ('parcel', 'reminded', 'place', 'nowhere');
-INSERT INTO public.talma_index VALUES ('client', 'grace', '(life)', 'deba9407-cf2b-4b10-b769-dc7403c81457');
+INSERT INTO public.talma_index VALUES ('client', 'grace', '(life)', 'cf817012-984f-49b0-aa2f-431d589bd738');
 INSERT INTO public.talma_index VALUES ('rental', 'docked', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'docked', 'customer=bob', '2026-01-01T00:00:00.000000Z');
 INSERT INTO public.talma_index VALUES ('rental', 'offline', 'customer', 'ada');
@@ -1581,7 +1597,7 @@ INSERT INTO public.talma_index VALUES ('rental', 'tandem', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'tandem', 'customer=bob', '2026-01-01T00:00:00.000000Z');
 INSERT INTO public.talma_index VALUES ('rental', 'unused', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'unused', 'customer=bob', '2026-01-01T00:00:00.000000Z');
-INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', 'fbfb5f66-1a6c-4799-bed8-ea16e9a583bf');
+INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', 'a2062239-86da-4574-842b-f054e01bd61d');
 
 
 --
@@ -1589,12 +1605,12 @@ INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', 'fbfb5f66-1a6c
 --
 
 INSERT INTO public.talma_indexed VALUES ('wishes', 'ada', 'item', 22, 1);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'p2', 'place', 61, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'log', 'place', 63, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'p1', 'place', 67, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'p3', 'place', 71, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'counted', 'place', 73, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'reminded', 'place', 75, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'p2', 'place', 85, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'log', 'place', 87, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'p1', 'place', 91, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'p3', 'place', 92, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'counted', 'place', 96, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'reminded', 'place', 100, NULL);
 INSERT INTO public.talma_indexed VALUES ('rental', 'docked', 'customer', 0, 1767225600000);
 INSERT INTO public.talma_indexed VALUES ('rental', 'offline', 'customer', 0, 1767225600000);
 INSERT INTO public.talma_indexed VALUES ('rental', 'overdrawn', 'customer', 0, 1767225600000);
@@ -1606,30 +1622,40 @@ INSERT INTO public.talma_indexed VALUES ('rental', 'unused', 'customer', 0, 1767
 -- Data for Name: talma_mark; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_mark VALUES ('store', '', '', 155050502814709);
+INSERT INTO public.talma_mark VALUES ('store', '', '', 72489544609291);
 INSERT INTO public.talma_mark VALUES ('calls', 'guest', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'wallet', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'shelf', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'restock', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'payout', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'trip', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'hotel', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'payout', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'invoice', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'export', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'invoice', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'booking', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'seat', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'wishes', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'till', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'wishes', '', 1);
 INSERT INTO public.talma_mark VALUES ('cluster', 'till', 'production', 1);
 INSERT INTO public.talma_mark VALUES ('index', 'wishes', 'item', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'locker-tenant', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'locker', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'locker-fee', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'locker', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'vault', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'deposit-bank', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'deposit', '', 1);
 INSERT INTO public.talma_mark VALUES ('erased', '', 'd7af9935-981c-3bb5-af68-5fc87183044b', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'label', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'insurer', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'claim', '', 1);
+INSERT INTO public.talma_mark VALUES ('erased', '', '6d5c4855-b71c-3ff9-adc8-bf494fa56b46', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'terminal', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'pantry', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'cellar', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'purse-hidden', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'purse-computed', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'purse-ordered', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'purse-renamed', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'basket', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'shipment', '', 1);
 INSERT INTO public.talma_mark VALUES ('erased', '', 'ed90346d-8ceb-3405-9b8c-15ae0d2e5abd', 1);
@@ -1641,19 +1667,19 @@ INSERT INTO public.talma_mark VALUES ('head', 'parcel', '', 2);
 INSERT INTO public.talma_mark VALUES ('reader', 'parcel', 'seen', 2);
 INSERT INTO public.talma_mark VALUES ('reader', 'parcel', 'log', 2);
 INSERT INTO public.talma_mark VALUES ('calls', 'bank', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'rental', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'limited-job', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'station', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'client', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'desk', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'job', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'limited-order', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'rental', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'order', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'inspection', '', 1);
+INSERT INTO public.talma_mark VALUES ('crash', 'bank', 'process/48d67e7d-ec0d-4164-9cf9-7351d6d1e1cf', 1767225600000);
+INSERT INTO public.talma_mark VALUES ('crash', 'desk', 'process/f4233dd2-7388-498f-a750-81fe801ac3b3', 1767225600000);
 INSERT INTO public.talma_mark VALUES ('index', 'rental', 'customer', 1);
-INSERT INTO public.talma_mark VALUES ('crash', 'bank', 'process/ddfe9ff8-e33a-465a-a042-6996be9bb5e6', 1767225600000);
-INSERT INTO public.talma_mark VALUES ('crash', 'desk', 'process/0d74b935-5358-44c7-b7f8-a5c499affb19', 1767225600000);
-INSERT INTO public.talma_mark VALUES ('crash', 'parcel', 'process/f0be81be-dd2a-4ac1-8dd5-0d82b25f2348', 1767225600000);
+INSERT INTO public.talma_mark VALUES ('crash', 'parcel', 'process/9c38190a-1270-4ec3-ada0-53a033371c22', 1767225600000);
 INSERT INTO public.talma_mark VALUES ('crash', '/jobs', 'inspection/paused', 1767225600000000);
 
 
@@ -1661,15 +1687,15 @@ INSERT INTO public.talma_mark VALUES ('crash', '/jobs', 'inspection/paused', 176
 -- Data for Name: talma_message; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886875496746406316, 'rental', 'docked', '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"1","messageClass":"Returned","message":{"type":"dev.talma.upgrade.Rentals$Returned","json":" {}"},"sent":"2026-01-01T00:00:00Z","isFromActor":true,"isUnread":false,"caller":null}');
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886875496746876278, 'rental', 'unused', '2026-01-01 00:00:00+00', '{"type":"Cancel","isFromActor":true}');
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886875496747179074, 'station', 'office', '2026-01-01 00:00:00+00', '{"type":"Report"}');
-INSERT INTO public.talma_message VALUES ('basket', 'eve', 1886875497249225486, 'shipment', 'of eve', '2026-01-01 00:00:00+00', '{"type":"Launch","input":{"type":"java.lang.String","json":"\"wait\""},"starter":{"type":"Starter","actor":{"type":"basket","name":"eve"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"},"life":{"actor":"b1eb650d-4b68-3c87-9c71-99967c73f605","id":"fbfb5f66-1a6c-4799-bed8-ea16e9a583bf","erasures":0}}');
-INSERT INTO public.talma_message VALUES ('basket', 'dan', 1886875497394319718, 'basket', 'ivy', '2026-01-01 00:00:00+00', '{"type":"Estimate"}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886875498709147314, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 1","amount":1}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886875498793557582, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 2","amount":2}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886875498877991732, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 3","amount":3}');
-INSERT INTO public.talma_message VALUES ('wallet', 'carol', 1886875499046902624, 'wallet', 'dave', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"gift","amount":7}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886963106947020804, 'rental', 'docked', '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"1","messageClass":"Returned","message":{"type":"dev.talma.upgrade.Rentals$Returned","json":" {}"},"sent":"2026-01-01T00:00:00Z","isFromActor":true,"isUnread":false,"caller":null}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886963106947020806, 'rental', 'unused', '2026-01-01 00:00:00+00', '{"type":"Cancel","isFromActor":true}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886963106949576936, 'station', 'office', '2026-01-01 00:00:00+00', '{"type":"Report"}');
+INSERT INTO public.talma_message VALUES ('basket', 'eve', 1886963107080134556, 'shipment', 'of eve', '2026-01-01 00:00:00+00', '{"type":"Launch","input":{"type":"java.lang.String","json":"\"wait\""},"starter":{"type":"Starter","actor":{"type":"basket","name":"eve"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"},"life":{"actor":"b1eb650d-4b68-3c87-9c71-99967c73f605","id":"a2062239-86da-4574-842b-f054e01bd61d","erasures":0}}');
+INSERT INTO public.talma_message VALUES ('basket', 'dan', 1886963107117716218, 'basket', 'ivy', '2026-01-01 00:00:00+00', '{"type":"Estimate"}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886963107384969074, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 1","amount":1}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886963107397513570, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 2","amount":2}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886963107414588014, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 3","amount":3}');
+INSERT INTO public.talma_message VALUES ('wallet', 'carol', 1886963107446438046, 'wallet', 'dave', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"gift","amount":7}');
 
 
 --
@@ -1694,7 +1720,7 @@ INSERT INTO public.talma_migration VALUES (12);
 -- Data for Name: talma_projection; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_projection VALUES ('parcel:seen stamp', -9223372027805359119);
+INSERT INTO public.talma_projection VALUES ('parcel:seen stamp', -9223372024598848867);
 INSERT INTO public.talma_projection VALUES ('parcel:seen', 2);
 
 
@@ -1708,16 +1734,16 @@ INSERT INTO public.talma_projection VALUES ('parcel:seen', 2);
 -- Data for Name: talma_reply; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_reply VALUES ('shelf', 'south', '\sql first', '2027-01-09 03:17:20.887879+00', NULL, NULL, NULL, NULL, 'sql Add', NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886875438601355520', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886875438601355520, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('trip', 'open', 'hotel:open/1886875438767762188', '2026-01-01 00:00:00+00', NULL, 'hotel', 'open', 1886875438767762188, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886875439001389402', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886875439001389402, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886875439603508324', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886875439603508324, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('trip', 'called-off', 'hotel:called-off/1886875439637781636', '2026-01-01 00:00:00+00', NULL, 'hotel', 'called-off', 1886875439637781636, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886875439674998382', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886875439674998382, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886875446117594476', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886875446117594476, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886875446118689466', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886875446118689466, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886875446118689464', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886875446118689464, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shelf', 'south', '\sql first', '2027-01-10 02:30:27.261572+00', NULL, NULL, NULL, NULL, 'sql Add', NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886963083129089234', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886963083129089234, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('trip', 'open', 'hotel:open/1886963083218366654', '2026-01-01 00:00:00+00', NULL, 'hotel', 'open', 1886963083218366654, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886963083292019372', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886963083292019372, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886963083478181966', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886963083478181966, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('trip', 'called-off', 'hotel:called-off/1886963083492490884', '2026-01-01 00:00:00+00', NULL, 'hotel', 'called-off', 1886963083492490884, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886963083542685032', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886963083542685032, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886963085673779106', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886963085673779106, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886963085685866432', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886963085685866432, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886963085685866434', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886963085685866434, NULL, NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('till', 'north', 'ask/receipt 1', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Add', '{"request hash":"fad6e24671254235","classes":"f6e670c9dd21516a","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('till', 'north', 'ask/refund 1', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'Refund', '{"request hash":"0","classes":"6e789e6aa1b965f4","caller":""}', 'java.lang.IllegalStateException: no change; caused by java.io.IOException: jammed');
 INSERT INTO public.talma_reply VALUES ('vault', 'ada', 'ask/take', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'Take', '{"request hash":"b8b4c2977eabce45","classes":"2719e1ce38c1c2e","caller":""}', 'dev.talma.upgrade.Vaults$TooFew; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVmF1bHRzJFRvb0ZldyIsIm1lc3NhZ2UiOm51bGwsImZpZWxkcyI6eyJtaXNzaW5nIjoiNyJ9LCJjYXVzZSI6bnVsbH0=');
@@ -1726,45 +1752,59 @@ INSERT INTO public.talma_reply VALUES ('vault', 'eve', 'ask/126d47eb-4ce6-342c-8
 INSERT INTO public.talma_reply VALUES ('vault', 'eve', 'ask/8d578f43-2f9d-3e50-a9de-6973351a1ef1', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('vault', 'eve', 'ask/30f54fdb-a582-3d60-bf0e-bb345949c85d', '2026-01-01 00:00:00+00', '2', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":"","entry":"copy"}', NULL);
 INSERT INTO public.talma_reply VALUES ('vault', 'eve', 'ask/f04c23b9-0af4-339e-a94a-ccfb1aaa95ec', '2026-01-01 00:00:00+00', '2', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
-INSERT INTO public.talma_reply VALUES ('vault', 'kim', 'vault:kim/1886875458236620174', '2026-01-01 00:00:00+00', NULL, 'vault', 'kim', 1886875458236620174, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'joe', 'ask/f996bb6b-93c6-344b-97ce-da9975fabd32', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/7ccee167-4494-3328-91c2-6439fa55ecf5', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":"","entry":"copy"}', NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/c056295e-6b14-3749-b12c-ce19c2c3ced1', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/ab79ceaf-9e1a-381b-ace9-f37478c73adc', '2026-01-01 00:00:00+00', '2', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":"","entry":"copy"}', NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/79833823-d83f-3aff-beb7-f74e1fa3b218', '2026-01-01 00:00:00+00', '2', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'kim', 'vault:kim/1886963090395572906', '2026-01-01 00:00:00+00', NULL, 'vault', 'kim', 1886963090395572906, NULL, NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('deposit-bank', 'ada', 'ask/room', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('deposit-bank', 'ada', 'ask/car', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'of ada', 'basket:ada/1886875465039905194', '2026-01-01 00:00:00+00', NULL, 'basket', 'ada', 1886875465039905194, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'of bob', 'basket:bob/1886875465385780114', '2026-01-01 00:00:00+00', NULL, 'basket', 'bob', 1886875465385780114, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886875466970789094', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886875466970789094, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886875466998846242', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886875466998846242, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886875466998822058', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886875466998822058, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886875466998191344', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886875466998191344, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886875467452333682', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886875467452333682, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'first run', 'shipment:only parcel/1886875467539518944', '2026-01-01 00:00:00+00', NULL, 'shipment', 'only parcel', 1886875467539518944, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886875467572935058', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886875467572935058, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886875467983528576', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886875467983528576, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886875467983528578', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886875467983528578, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886875467983528580', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886875467983528580, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886875468473261834', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886875468473261834, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886875468473261836', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886875468473261836, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886875468473261838', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886875468473261838, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('till', 'south', 'ask/dac5f3ae-9237-3ba3-97e5-0d78cb056bf1', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"f6e670c9dd21516a","caller":"bcc9b6cc-9416-3b92-822f-83231024c076"}', NULL);
-INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886875473767332984', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886875473767332984, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886875473767332986', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886875473767332986, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'paid/till', 'ask/9cf800cc-829f-3301-b46b-965df1ec4714', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"53b82660-d519-30b9-b11a-f8566fa77484"}', NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886875487088672300', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886875487088672300, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886875487088672298', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886875487088672298, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886875487217647038', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886875487217647038, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent', 'job:late-parent/child/1886875487251433738', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent/child', 1886875487251433738, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886875487277163404', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886875487277163404, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'ordered', 'client:grace/1886875487343421990', '2026-01-01 00:00:00+00', NULL, 'client', 'grace', 1886875487343421990, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'paying/till', 'ask/c101e106-ae81-304a-b04a-bc1c37539e6d', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"aa2b79dc-1bdf-3373-b52b-1dceb93813fc"}', NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'family/child', 'order:family/1886875489631058608', '2026-01-01 00:00:00+00', NULL, 'order', 'family', 1886875489631058608, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886875491076921878', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886875491076921878, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886875491077102274', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886875491077102274, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886875491077102272', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886875491077102272, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886875491077102270', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886875491077102270, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('station', 'city', 'ask/4f8a62c3-d155-3dca-89fa-c4c8b41380a4', '2026-01-01 00:00:00+00', '3', NULL, NULL, NULL, 'Add', '{"request hash":"bccdfd9c96a18897","classes":"1e6ace02221c9b80","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886963092273247722', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886963092273247722, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886963092288740476', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886963092288740476, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886963092287777266', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886963092287777266, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('insurer', 'east', 'ask/5694fb6f-21a3-39a2-82ff-8f0485cf2b8d', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'REJECT', '{"request hash":"934a9cade9852b39","classes":"beeb8da1658eec67","caller":"9ec389ac-b986-3fb7-98bb-d8f697972bb8"}', 'java.lang.IllegalArgumentException: not covered');
+INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/DECLINED', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'DECLINED', '{"request hash":"faa832e144d3d03","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Declined; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJERlY2xpbmVkIiwibWVzc2FnZSI6bnVsbCwiZmllbGRzIjp7ImFkdmljZSI6Im51bGwiLCJjb2RlIjoiIn0sImNhdXNlIjpudWxsfQ==');
+INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/OFFLINE', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'OFFLINE', '{"request hash":"9176aaf4dd25781e","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Offline: offline; caused by java.io.IOException: no line; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJE9mZmxpbmUiLCJtZXNzYWdlIjoib2ZmbGluZSIsImZpZWxkcyI6eyJyZWFzb24iOiJcImNhdXNlXCIifSwiY2F1c2UiOnsidHlwZSI6ImphdmEuaW8uSU9FeGNlcHRpb24iLCJtZXNzYWdlIjoibm8gbGluZSIsImZpZWxkcyI6e30sImNhdXNlIjpudWxsfX0=');
+INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/EXPIRED', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'EXPIRED', '{"request hash":"96808168b54e8f88","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Expired: expired in 2025; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJEV4cGlyZWQiLCJtZXNzYWdlIjoiZXhwaXJlZCBpbiAyMDI1IiwiZmllbGRzIjp7IlRocm93YWJsZS5kZXRhaWxNZXNzYWdlIjoiZXhwaXJlZCIsInllYXIiOiIyMDI1In0sImNhdXNlIjpudWxsfQ==');
+INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/OVER_DAILY_LIMIT', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'OVER_DAILY_LIMIT', '{"request hash":"b2363eec31f885e4","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$OverDailyLimit; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJE92ZXJEYWlseUxpbWl0IiwibWVzc2FnZSI6bnVsbCwiZmllbGRzIjp7ImRldi50YWxtYS51cGdyYWRlLlRlcm1pbmFscyRPdmVyTGltaXQubGltaXQiOiI5MDAiLCJsaW1pdCI6IjUwIn0sImNhdXNlIjpudWxsfQ==');
+INSERT INTO public.talma_reply VALUES ('pantry', 'ada', 'ask/delivery', '2026-01-01 00:00:00+00', '"[[], {}, [], [], [], {}]"', NULL, NULL, NULL, 'Fill', '{"request hash":"47713a1b705e4260","classes":"8464ebcde10ebc8e","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'of ada', 'basket:ada/1886963097187525518', '2026-01-01 00:00:00+00', NULL, 'basket', 'ada', 1886963097187525518, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'of bob', 'basket:bob/1886963097360137898', '2026-01-01 00:00:00+00', NULL, 'basket', 'bob', 1886963097360137898, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886963097670441550', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886963097670441550, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886963097670702128', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886963097670702128, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886963097670441552', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886963097670441552, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886963097670702130', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886963097670702130, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886963097821662104', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886963097821662104, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'first run', 'shipment:only parcel/1886963097845405598', '2026-01-01 00:00:00+00', NULL, 'shipment', 'only parcel', 1886963097845405598, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886963097892959728', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886963097892959728, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886963098043123574', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886963098043123574, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886963098043291026', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886963098043291026, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886963098043896258', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886963098043896258, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886963098180170702', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886963098180170702, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886963098180170704', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886963098180170704, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886963098180744816', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886963098180744816, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('till', 'south', 'ask/18e8c48b-db7a-39c9-9283-5d1dd1a7bcee', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"f6e670c9dd21516a","caller":"aa7d2156-67d7-3317-b929-4687ce0020b3"}', NULL);
+INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886963100511068842', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886963100511068842, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886963100511068844', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886963100511068844, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'paid/till', 'ask/52054c33-8060-333d-bcb3-c01bdb37a958', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"d0d68ce7-b9fe-3e5c-a1ad-d9b046ee6ccf"}', NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886963104739444872', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886963104739444872, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886963104739802820', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886963104739802820, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886963104855271148', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886963104855271148, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent', 'job:late-parent/child/1886963104906945796', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent/child', 1886963104906945796, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886963104929012028', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886963104929012028, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'ordered', 'client:grace/1886963105007632784', '2026-01-01 00:00:00+00', NULL, 'client', 'grace', 1886963105007632784, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'paying/till', 'ask/1b91ccd2-85d8-3a40-ab0f-9e64ed684d6a', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"63bf3a48-012c-3c00-a42c-52655719538c"}', NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'family/child', 'order:family/1886963105802976206', '2026-01-01 00:00:00+00', NULL, 'order', 'family', 1886963105802976206, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886963106098437712', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886963106098437712, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886963106098638638', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886963106098638638, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886963106098895784', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886963106098895784, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886963106098895786', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886963106098895786, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('station', 'city', 'ask/d50d333c-c374-3e3e-b253-d62a8ca2c039', '2026-01-01 00:00:00+00', '3', NULL, NULL, NULL, 'Add', '{"request hash":"bccdfd9c96a18897","classes":"1e6ace02221c9b80","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('till', 'east', 'ask/8245456f-c41b-33ff-add9-e09e7014083b', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Quote', '{"request hash":"5e41ab087439611e","classes":"381fddd5c9868356","caller":"","effects":"none"}', NULL);
 INSERT INTO public.talma_reply VALUES ('wallet', 'ada', 'ask/payment 1', '2026-01-01 00:00:00+00', '100', NULL, NULL, NULL, 'Deposit', '{"request hash":"11034cb940060647","classes":"d2aea35a13e08cee","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('wallet', 'ada', 'ask/payment 2', '2026-01-01 00:00:00+00', '120', NULL, NULL, NULL, 'Deposit', '{"request hash":"e0eee860bf0224de","classes":"d2aea35a13e08cee","caller":""}', NULL);
-INSERT INTO public.talma_reply VALUES ('till', 'east', 'ask/ac2a58d5-1828-3133-b294-fa055982b416', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Quote', '{"request hash":"5e41ab087439611e","classes":"381fddd5c9868356","caller":"","effects":"none"}', NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'dave', 'wallet:carol/1886875499046902624', '2026-01-01 00:00:00+00', NULL, 'wallet', 'carol', 1886875499046902624, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'dave', 'wallet:carol/1886963107446438046', '2026-01-01 00:00:00+00', NULL, 'wallet', 'carol', 1886963107446438046, NULL, NULL, NULL);
 
 
 --
@@ -1779,7 +1819,7 @@ INSERT INTO public.talma_row VALUES ('shelf', 'north', 'stock', 'tea', '{"delive
 -- Data for Name: talma_schema; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-09 03:17:18.752058+00', '{
+INSERT INTO public.talma_schema VALUES ('guest', 1, '2027-01-10 02:30:26.276852+00', '{
   "state" : "State",
   "messages" : "Wallet",
   "types" : {
@@ -1860,7 +1900,7 @@ INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-09 03:17:18.752058
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shelf rows:stock', 1, '2027-01-09 03:17:18.941957+00', '{
+INSERT INTO public.talma_schema VALUES ('shelf rows:stock', 1, '2027-01-10 02:30:26.340572+00', '{
   "state" : "Stock",
   "messages" : "String",
   "types" : {
@@ -1875,7 +1915,7 @@ INSERT INTO public.talma_schema VALUES ('shelf rows:stock', 1, '2027-01-09 03:17
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('guest', 1, '2027-01-09 03:17:18.979371+00', '{
+INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-10 02:30:26.379858+00', '{
   "state" : "State",
   "messages" : "Wallet",
   "types" : {
@@ -1956,7 +1996,792 @@ INSERT INTO public.talma_schema VALUES ('guest', 1, '2027-01-09 03:17:18.979371+
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-09 03:17:19.012062+00', '{
+INSERT INTO public.talma_schema VALUES ('restock', 1, '2027-01-10 02:30:26.426097+00', '{
+  "state" : "Progress",
+  "messages" : "Command",
+  "types" : {
+    "Progress" : {
+      "fields" : {
+        "id" : "String",
+        "trace" : {
+          "map" : [ "String", "String" ]
+        },
+        "status" : "WorkflowStatus",
+        "pending" : {
+          "optional" : "Pending"
+        },
+        "isCancelled" : "boolean",
+        "restarts" : "Restarts",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "frontier" : {
+          "optional" : "Frontier"
+        },
+        "extras" : {
+          "optional" : "Extras"
+        },
+        "ended" : {
+          "optional" : "Instant"
+        },
+        "tied" : {
+          "optional" : "String"
+        },
+        "starters" : {
+          "optional" : "Ties"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        },
+        "callers" : {
+          "optional" : "SignalCallers"
+        }
+      }
+    },
+    "Command" : {
+      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
+    },
+    "WorkflowStatus" : {
+      "fields" : {
+        "phase" : "Phase",
+        "detail" : "String",
+        "until" : {
+          "optional" : "Instant"
+        }
+      }
+    },
+    "Pending" : {
+      "fields" : {
+        "call" : "StoredCall",
+        "key" : "String",
+        "until" : {
+          "optional" : "Instant"
+        },
+        "attempts" : "int",
+        "failure" : {
+          "optional" : "Failure"
+        },
+        "refusals" : {
+          "map" : [ "String", "int" ]
+        },
+        "since" : {
+          "optional" : "Instant"
+        },
+        "halt" : {
+          "optional" : "Halt"
+        },
+        "exhaustion" : {
+          "optional" : "Exhaustion"
+        },
+        "join" : {
+          "optional" : "JoinCondition"
+        }
+      }
+    },
+    "Restarts" : {
+      "fields" : {
+        "count" : "int",
+        "size" : "long"
+      }
+    },
+    "Recipient" : {
+      "parts" : [ "Parent", "Starter" ]
+    },
+    "Encoded" : {
+      "fields" : {
+        "type" : "String",
+        "json" : "String"
+      }
+    },
+    "Frontier" : {
+      "fields" : {
+        "place" : "long",
+        "next" : "Next",
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "isCancelledStuck" : "boolean",
+        "begun" : {
+          "optional" : "Begun"
+        }
+      }
+    },
+    "Extras" : {
+      "fields" : {
+        "own" : {
+          "optional" : "WorkflowStatus"
+        },
+        "branches" : {
+          "map" : [ "String", "Stored" ]
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "checkpoints" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "ticket" : {
+          "optional" : "String"
+        },
+        "permit" : {
+          "optional" : "Permit"
+        },
+        "bug" : {
+          "optional" : "Failure"
+        },
+        "lineage" : "Lineage",
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "cancels" : {
+          "optional" : "Cancels"
+        },
+        "deadlock" : {
+          "optional" : "String"
+        },
+        "child" : {
+          "optional" : "String"
+        },
+        "uncompensated" : {
+          "optional" : "String"
+        },
+        "legacyCalls" : {
+          "optional" : "long"
+        },
+        "parkedSignals" : {
+          "list" : "int"
+        },
+        "abandoned" : {
+          "optional" : "Abandoned"
+        }
+      }
+    },
+    "Ties" : {
+      "fields" : {
+        "parents" : {
+          "map" : [ "String", "String" ]
+        },
+        "holders" : {
+          "map" : [ "String", "String" ]
+        },
+        "told" : {
+          "list" : "Starter"
+        },
+        "lives" : {
+          "map" : [ "String", "Life" ]
+        }
+      }
+    },
+    "Remains" : {
+      "fields" : {
+        "hasPivot" : "boolean",
+        "hasUndos" : "boolean",
+        "isDoubtful" : "boolean",
+        "running" : {
+          "list" : "String"
+        },
+        "differsByTime" : {
+          "optional" : "boolean"
+        }
+      }
+    },
+    "SignalCallers" : {
+      "fields" : {
+        "first" : "int",
+        "retried" : {
+          "list" : "Signal"
+        }
+      }
+    },
+    "Start" : {
+      "fields" : {
+        "input" : "Encoded",
+        "id" : {
+          "optional" : "String"
+        },
+        "caller" : {
+          "optional" : "Caller"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Deliver" : {
+      "fields" : {
+        "id" : "String",
+        "messageClass" : "String",
+        "message" : "Encoded",
+        "sent" : {
+          "optional" : "Instant"
+        },
+        "isFromActor" : "boolean",
+        "isUnread" : "boolean",
+        "caller" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Cancel" : {
+      "fields" : {
+        "isFromActor" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "Abandon" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "SkipUndo" : {
+      "fields" : {
+        "undo" : "String",
+        "id" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "RetryNow" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "ForkAs" : {
+      "fields" : {
+        "name" : "String",
+        "step" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Rerun" : {
+      "fields" : {
+        "id" : "String",
+        "fork" : {
+          "optional" : "ForkAs"
+        },
+        "isOverride" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "StartOver" : {
+      "fields" : {
+        "name" : "String",
+        "id" : "String",
+        "isConfirmed" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "ShowCause" : {
+      "fields" : { },
+      "reply" : {
+        "optional" : "Pending"
+      }
+    },
+    "ShowValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : {
+        "optional" : "Encoded"
+      }
+    },
+    "ShowCancellation" : {
+      "fields" : { },
+      "reply" : "Cancellation"
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "WorkflowStatus"
+    },
+    "AwaitEnd" : {
+      "fields" : { },
+      "reply" : "End"
+    },
+    "ShowPivot" : {
+      "fields" : {
+        "parent" : {
+          "optional" : "Parent"
+        }
+      },
+      "reply" : "Standing"
+    },
+    "ShowBlockers" : {
+      "fields" : { },
+      "reply" : "Blockers"
+    },
+    "Deadlock" : {
+      "fields" : {
+        "advice" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Launch" : {
+      "fields" : {
+        "input" : "Encoded",
+        "starter" : {
+          "optional" : "Recipient"
+        },
+        "life" : {
+          "optional" : "Life"
+        }
+      }
+    },
+    "Watch" : {
+      "fields" : {
+        "parent" : "Recipient",
+        "isStored" : "boolean"
+      }
+    },
+    "Ended" : {
+      "fields" : {
+        "key" : "String",
+        "end" : "End"
+      }
+    },
+    "Reserve" : {
+      "fields" : {
+        "origin" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Inherit" : {
+      "fields" : {
+        "entry" : "Entry"
+      }
+    },
+    "Forked" : {
+      "fields" : {
+        "id" : "String",
+        "lineage" : "Lineage",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "ties" : {
+          "optional" : "Ties"
+        }
+      }
+    },
+    "WakeBranches" : {
+      "fields" : { }
+    },
+    "Overdue" : {
+      "fields" : { }
+    },
+    "Wake" : {
+      "fields" : { }
+    },
+    "TellAgain" : {
+      "fields" : { }
+    },
+    "Expire" : {
+      "fields" : { }
+    },
+    "Admit" : {
+      "fields" : { },
+      "reply" : "Done"
+    },
+    "StepEnded" : {
+      "fields" : {
+        "id" : "String",
+        "entries" : {
+          "list" : "Entry"
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "failed" : {
+          "optional" : "Pending"
+        }
+      },
+      "reply" : "Done"
+    },
+    "StepRuns" : {
+      "fields" : {
+        "id" : "String"
+      },
+      "reply" : "StepOrder"
+    },
+    "NeedsPermit" : {
+      "fields" : {
+        "ticket" : "String",
+        "isOffer" : "boolean",
+        "limit" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "boolean"
+    },
+    "StoreValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        },
+        "value" : "Encoded"
+      },
+      "reply" : "Done"
+    },
+    "Fetched" : {
+      "fields" : {
+        "message" : "Deliver"
+      },
+      "reply" : "Done"
+    },
+    "Look" : {
+      "fields" : { }
+    },
+    "RunEnded" : {
+      "fields" : {
+        "run" : "long"
+      }
+    },
+    "FreeThread" : {
+      "fields" : { }
+    },
+    "Phase" : {
+      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
+    },
+    "StoredCall" : {
+      "fields" : {
+        "kind" : "StoredKind",
+        "name" : "String",
+        "isJoin" : "boolean"
+      }
+    },
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    },
+    "Halt" : {
+      "fields" : {
+        "key" : "String",
+        "starts" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Exhaustion" : {
+      "fields" : {
+        "key" : "String",
+        "time" : "Instant"
+      }
+    },
+    "JoinCondition" : {
+      "fields" : {
+        "key" : "String",
+        "since" : {
+          "optional" : "Instant"
+        },
+        "entries" : "int",
+        "endsAtFailure" : "boolean",
+        "onlyEnd" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Parent" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "key" : "String"
+      }
+    },
+    "Starter" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "before" : "String",
+        "after" : "String"
+      }
+    },
+    "Next" : {
+      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
+    },
+    "Finishing" : {
+      "fields" : {
+        "id" : "String",
+        "until" : "Instant",
+        "isExtended" : "boolean",
+        "isCancelled" : "boolean"
+      }
+    },
+    "Begun" : {
+      "fields" : {
+        "place" : "long",
+        "call" : "StoredCall"
+      }
+    },
+    "Stored" : {
+      "fields" : {
+        "pending" : "Pending",
+        "next" : "Next",
+        "pause" : {
+          "optional" : "WorkflowStatus"
+        },
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "numbers" : {
+          "optional" : "String"
+        },
+        "wholeFailure" : {
+          "optional" : "int"
+        }
+      }
+    },
+    "Permit" : {
+      "fields" : {
+        "limit" : "String",
+        "ticket" : "String",
+        "serial" : "long"
+      }
+    },
+    "Lineage" : {
+      "fields" : {
+        "keys" : {
+          "map" : [ "String", "String" ]
+        },
+        "past" : {
+          "optional" : "Past"
+        },
+        "origin" : {
+          "optional" : "String"
+        },
+        "fork" : {
+          "optional" : "String"
+        },
+        "restart" : {
+          "optional" : "String"
+        },
+        "undone" : {
+          "map" : [ "String", "Undone" ]
+        },
+        "successor" : {
+          "optional" : "String"
+        },
+        "earlierOrigins" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Wanted" : {
+      "fields" : {
+        "limit" : "String",
+        "key" : "long"
+      }
+    },
+    "Cancels" : {
+      "fields" : {
+        "byCaller" : "int",
+        "byDeadline" : "int",
+        "isForced" : "boolean"
+      }
+    },
+    "Abandoned" : {
+      "fields" : {
+        "id" : "String",
+        "calls" : {
+          "list" : "Pending"
+        }
+      }
+    },
+    "Life" : {
+      "fields" : {
+        "actor" : "String",
+        "id" : "String",
+        "erasures" : "long"
+      }
+    },
+    "Signal" : {
+      "fields" : {
+        "place" : "int",
+        "caller" : "String"
+      }
+    },
+    "Caller" : {
+      "fields" : {
+        "workflow" : "String",
+        "id" : "String",
+        "isParent" : "boolean",
+        "isRepeat" : "boolean",
+        "isSole" : "boolean"
+      }
+    },
+    "Answer" : {
+      "fields" : {
+        "reason" : {
+          "optional" : "Reason"
+        },
+        "refusal" : {
+          "optional" : "String"
+        },
+        "isTemporary" : "boolean"
+      }
+    },
+    "Cancellation" : {
+      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
+    },
+    "End" : {
+      "fields" : {
+        "status" : "WorkflowStatus",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        }
+      }
+    },
+    "Standing" : {
+      "fields" : {
+        "isOpen" : "boolean",
+        "isPastPivot" : "boolean",
+        "children" : {
+          "list" : "String"
+        },
+        "hasPivot" : "boolean",
+        "isEnding" : "boolean",
+        "end" : {
+          "optional" : "End"
+        },
+        "undos" : {
+          "list" : "String"
+        },
+        "startsAfterPivot" : {
+          "list" : "String"
+        },
+        "parents" : {
+          "list" : "String"
+        },
+        "failed" : {
+          "list" : "String"
+        },
+        "leftovers" : {
+          "optional" : {
+            "list" : "String"
+          }
+        }
+      }
+    },
+    "Blockers" : {
+      "fields" : {
+        "workflows" : {
+          "list" : "String"
+        },
+        "permits" : {
+          "list" : "Wanted"
+        }
+      }
+    },
+    "Entry" : {
+      "fields" : {
+        "call" : "Call",
+        "value" : "Encoded",
+        "timing" : {
+          "optional" : "Timing"
+        },
+        "next" : {
+          "optional" : "Call"
+        }
+      }
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    },
+    "StepOrder" : {
+      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
+    },
+    "StoredKind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
+    },
+    "ActorId" : {
+      "fields" : {
+        "type" : "String",
+        "name" : "String"
+      }
+    },
+    "Past" : {
+      "fields" : {
+        "name" : "String",
+        "calls" : "long",
+        "changes" : {
+          "list" : "String"
+        },
+        "effects" : {
+          "map" : [ "String", "String" ]
+        },
+        "succeeded" : {
+          "list" : "String"
+        },
+        "undos" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "firstUses" : {
+          "map" : [ "String", "Instant" ]
+        },
+        "refusals" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "children" : {
+          "list" : "String"
+        },
+        "replies" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "inputs" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "tied" : {
+          "optional" : {
+            "list" : "int"
+          }
+        }
+      }
+    },
+    "Undone" : {
+      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
+    },
+    "Reason" : {
+      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
+    },
+    "Call" : {
+      "fields" : {
+        "kind" : "Kind",
+        "name" : "String"
+      }
+    },
+    "Timing" : {
+      "fields" : {
+        "begin" : "long",
+        "millis" : "long",
+        "attempts" : "int"
+      }
+    },
+    "Basis" : {
+      "fields" : {
+        "before" : "long",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "untimed" : {
+          "optional" : "long"
+        }
+      }
+    },
+    "Kind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
+    }
+  }
+}');
+INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-10 02:30:26.488554+00', '{
   "state" : "int",
   "messages" : "Shelves",
   "types" : {
@@ -1983,792 +2808,7 @@ INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-09 03:17:19.012062+
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock', 1, '2027-01-09 03:17:19.100874+00', '{
-  "state" : "Progress",
-  "messages" : "Command",
-  "types" : {
-    "Progress" : {
-      "fields" : {
-        "id" : "String",
-        "trace" : {
-          "map" : [ "String", "String" ]
-        },
-        "status" : "WorkflowStatus",
-        "pending" : {
-          "optional" : "Pending"
-        },
-        "isCancelled" : "boolean",
-        "restarts" : "Restarts",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "frontier" : {
-          "optional" : "Frontier"
-        },
-        "extras" : {
-          "optional" : "Extras"
-        },
-        "ended" : {
-          "optional" : "Instant"
-        },
-        "tied" : {
-          "optional" : "String"
-        },
-        "starters" : {
-          "optional" : "Ties"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        },
-        "callers" : {
-          "optional" : "SignalCallers"
-        }
-      }
-    },
-    "Command" : {
-      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
-    },
-    "WorkflowStatus" : {
-      "fields" : {
-        "phase" : "Phase",
-        "detail" : "String",
-        "until" : {
-          "optional" : "Instant"
-        }
-      }
-    },
-    "Pending" : {
-      "fields" : {
-        "call" : "StoredCall",
-        "key" : "String",
-        "until" : {
-          "optional" : "Instant"
-        },
-        "attempts" : "int",
-        "failure" : {
-          "optional" : "Failure"
-        },
-        "refusals" : {
-          "map" : [ "String", "int" ]
-        },
-        "since" : {
-          "optional" : "Instant"
-        },
-        "halt" : {
-          "optional" : "Halt"
-        },
-        "exhaustion" : {
-          "optional" : "Exhaustion"
-        },
-        "join" : {
-          "optional" : "JoinCondition"
-        }
-      }
-    },
-    "Restarts" : {
-      "fields" : {
-        "count" : "int",
-        "size" : "long"
-      }
-    },
-    "Recipient" : {
-      "parts" : [ "Parent", "Starter" ]
-    },
-    "Encoded" : {
-      "fields" : {
-        "type" : "String",
-        "json" : "String"
-      }
-    },
-    "Frontier" : {
-      "fields" : {
-        "place" : "long",
-        "next" : "Next",
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "isCancelledStuck" : "boolean",
-        "begun" : {
-          "optional" : "Begun"
-        }
-      }
-    },
-    "Extras" : {
-      "fields" : {
-        "own" : {
-          "optional" : "WorkflowStatus"
-        },
-        "branches" : {
-          "map" : [ "String", "Stored" ]
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "checkpoints" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "ticket" : {
-          "optional" : "String"
-        },
-        "permit" : {
-          "optional" : "Permit"
-        },
-        "bug" : {
-          "optional" : "Failure"
-        },
-        "lineage" : "Lineage",
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "cancels" : {
-          "optional" : "Cancels"
-        },
-        "deadlock" : {
-          "optional" : "String"
-        },
-        "child" : {
-          "optional" : "String"
-        },
-        "uncompensated" : {
-          "optional" : "String"
-        },
-        "legacyCalls" : {
-          "optional" : "long"
-        },
-        "parkedSignals" : {
-          "list" : "int"
-        },
-        "abandoned" : {
-          "optional" : "Abandoned"
-        }
-      }
-    },
-    "Ties" : {
-      "fields" : {
-        "parents" : {
-          "map" : [ "String", "String" ]
-        },
-        "holders" : {
-          "map" : [ "String", "String" ]
-        },
-        "told" : {
-          "list" : "Starter"
-        },
-        "lives" : {
-          "map" : [ "String", "Life" ]
-        }
-      }
-    },
-    "Remains" : {
-      "fields" : {
-        "hasPivot" : "boolean",
-        "hasUndos" : "boolean",
-        "isDoubtful" : "boolean",
-        "running" : {
-          "list" : "String"
-        },
-        "differsByTime" : {
-          "optional" : "boolean"
-        }
-      }
-    },
-    "SignalCallers" : {
-      "fields" : {
-        "first" : "int",
-        "retried" : {
-          "list" : "Signal"
-        }
-      }
-    },
-    "Start" : {
-      "fields" : {
-        "input" : "Encoded",
-        "id" : {
-          "optional" : "String"
-        },
-        "caller" : {
-          "optional" : "Caller"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Deliver" : {
-      "fields" : {
-        "id" : "String",
-        "messageClass" : "String",
-        "message" : "Encoded",
-        "sent" : {
-          "optional" : "Instant"
-        },
-        "isFromActor" : "boolean",
-        "isUnread" : "boolean",
-        "caller" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Cancel" : {
-      "fields" : {
-        "isFromActor" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "Abandon" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "SkipUndo" : {
-      "fields" : {
-        "undo" : "String",
-        "id" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "RetryNow" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "ForkAs" : {
-      "fields" : {
-        "name" : "String",
-        "step" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Rerun" : {
-      "fields" : {
-        "id" : "String",
-        "fork" : {
-          "optional" : "ForkAs"
-        },
-        "isOverride" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "StartOver" : {
-      "fields" : {
-        "name" : "String",
-        "id" : "String",
-        "isConfirmed" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "ShowCause" : {
-      "fields" : { },
-      "reply" : {
-        "optional" : "Pending"
-      }
-    },
-    "ShowValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : {
-        "optional" : "Encoded"
-      }
-    },
-    "ShowCancellation" : {
-      "fields" : { },
-      "reply" : "Cancellation"
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "WorkflowStatus"
-    },
-    "AwaitEnd" : {
-      "fields" : { },
-      "reply" : "End"
-    },
-    "ShowPivot" : {
-      "fields" : {
-        "parent" : {
-          "optional" : "Parent"
-        }
-      },
-      "reply" : "Standing"
-    },
-    "ShowBlockers" : {
-      "fields" : { },
-      "reply" : "Blockers"
-    },
-    "Deadlock" : {
-      "fields" : {
-        "advice" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Launch" : {
-      "fields" : {
-        "input" : "Encoded",
-        "starter" : {
-          "optional" : "Recipient"
-        },
-        "life" : {
-          "optional" : "Life"
-        }
-      }
-    },
-    "Watch" : {
-      "fields" : {
-        "parent" : "Recipient",
-        "isStored" : "boolean"
-      }
-    },
-    "Ended" : {
-      "fields" : {
-        "key" : "String",
-        "end" : "End"
-      }
-    },
-    "Reserve" : {
-      "fields" : {
-        "origin" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Inherit" : {
-      "fields" : {
-        "entry" : "Entry"
-      }
-    },
-    "Forked" : {
-      "fields" : {
-        "id" : "String",
-        "lineage" : "Lineage",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "ties" : {
-          "optional" : "Ties"
-        }
-      }
-    },
-    "WakeBranches" : {
-      "fields" : { }
-    },
-    "Overdue" : {
-      "fields" : { }
-    },
-    "Wake" : {
-      "fields" : { }
-    },
-    "TellAgain" : {
-      "fields" : { }
-    },
-    "Expire" : {
-      "fields" : { }
-    },
-    "Admit" : {
-      "fields" : { },
-      "reply" : "Done"
-    },
-    "StepEnded" : {
-      "fields" : {
-        "id" : "String",
-        "entries" : {
-          "list" : "Entry"
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "failed" : {
-          "optional" : "Pending"
-        }
-      },
-      "reply" : "Done"
-    },
-    "StepRuns" : {
-      "fields" : {
-        "id" : "String"
-      },
-      "reply" : "StepOrder"
-    },
-    "NeedsPermit" : {
-      "fields" : {
-        "ticket" : "String",
-        "isOffer" : "boolean",
-        "limit" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "boolean"
-    },
-    "StoreValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        },
-        "value" : "Encoded"
-      },
-      "reply" : "Done"
-    },
-    "Fetched" : {
-      "fields" : {
-        "message" : "Deliver"
-      },
-      "reply" : "Done"
-    },
-    "Look" : {
-      "fields" : { }
-    },
-    "RunEnded" : {
-      "fields" : {
-        "run" : "long"
-      }
-    },
-    "FreeThread" : {
-      "fields" : { }
-    },
-    "Phase" : {
-      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
-    },
-    "StoredCall" : {
-      "fields" : {
-        "kind" : "StoredKind",
-        "name" : "String",
-        "isJoin" : "boolean"
-      }
-    },
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    },
-    "Halt" : {
-      "fields" : {
-        "key" : "String",
-        "starts" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Exhaustion" : {
-      "fields" : {
-        "key" : "String",
-        "time" : "Instant"
-      }
-    },
-    "JoinCondition" : {
-      "fields" : {
-        "key" : "String",
-        "since" : {
-          "optional" : "Instant"
-        },
-        "entries" : "int",
-        "endsAtFailure" : "boolean",
-        "onlyEnd" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Parent" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "key" : "String"
-      }
-    },
-    "Starter" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "before" : "String",
-        "after" : "String"
-      }
-    },
-    "Next" : {
-      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
-    },
-    "Finishing" : {
-      "fields" : {
-        "id" : "String",
-        "until" : "Instant",
-        "isExtended" : "boolean",
-        "isCancelled" : "boolean"
-      }
-    },
-    "Begun" : {
-      "fields" : {
-        "place" : "long",
-        "call" : "StoredCall"
-      }
-    },
-    "Stored" : {
-      "fields" : {
-        "pending" : "Pending",
-        "next" : "Next",
-        "pause" : {
-          "optional" : "WorkflowStatus"
-        },
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "numbers" : {
-          "optional" : "String"
-        },
-        "wholeFailure" : {
-          "optional" : "int"
-        }
-      }
-    },
-    "Permit" : {
-      "fields" : {
-        "limit" : "String",
-        "ticket" : "String",
-        "serial" : "long"
-      }
-    },
-    "Lineage" : {
-      "fields" : {
-        "keys" : {
-          "map" : [ "String", "String" ]
-        },
-        "past" : {
-          "optional" : "Past"
-        },
-        "origin" : {
-          "optional" : "String"
-        },
-        "fork" : {
-          "optional" : "String"
-        },
-        "restart" : {
-          "optional" : "String"
-        },
-        "undone" : {
-          "map" : [ "String", "Undone" ]
-        },
-        "successor" : {
-          "optional" : "String"
-        },
-        "earlierOrigins" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Wanted" : {
-      "fields" : {
-        "limit" : "String",
-        "key" : "long"
-      }
-    },
-    "Cancels" : {
-      "fields" : {
-        "byCaller" : "int",
-        "byDeadline" : "int",
-        "isForced" : "boolean"
-      }
-    },
-    "Abandoned" : {
-      "fields" : {
-        "id" : "String",
-        "calls" : {
-          "list" : "Pending"
-        }
-      }
-    },
-    "Life" : {
-      "fields" : {
-        "actor" : "String",
-        "id" : "String",
-        "erasures" : "long"
-      }
-    },
-    "Signal" : {
-      "fields" : {
-        "place" : "int",
-        "caller" : "String"
-      }
-    },
-    "Caller" : {
-      "fields" : {
-        "workflow" : "String",
-        "id" : "String",
-        "isParent" : "boolean",
-        "isRepeat" : "boolean",
-        "isSole" : "boolean"
-      }
-    },
-    "Answer" : {
-      "fields" : {
-        "reason" : {
-          "optional" : "Reason"
-        },
-        "refusal" : {
-          "optional" : "String"
-        },
-        "isTemporary" : "boolean"
-      }
-    },
-    "Cancellation" : {
-      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
-    },
-    "End" : {
-      "fields" : {
-        "status" : "WorkflowStatus",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        }
-      }
-    },
-    "Standing" : {
-      "fields" : {
-        "isOpen" : "boolean",
-        "isPastPivot" : "boolean",
-        "children" : {
-          "list" : "String"
-        },
-        "hasPivot" : "boolean",
-        "isEnding" : "boolean",
-        "end" : {
-          "optional" : "End"
-        },
-        "undos" : {
-          "list" : "String"
-        },
-        "startsAfterPivot" : {
-          "list" : "String"
-        },
-        "parents" : {
-          "list" : "String"
-        },
-        "failed" : {
-          "list" : "String"
-        },
-        "leftovers" : {
-          "optional" : {
-            "list" : "String"
-          }
-        }
-      }
-    },
-    "Blockers" : {
-      "fields" : {
-        "workflows" : {
-          "list" : "String"
-        },
-        "permits" : {
-          "list" : "Wanted"
-        }
-      }
-    },
-    "Entry" : {
-      "fields" : {
-        "call" : "Call",
-        "value" : "Encoded",
-        "timing" : {
-          "optional" : "Timing"
-        },
-        "next" : {
-          "optional" : "Call"
-        }
-      }
-    },
-    "Done" : {
-      "constants" : [ "DONE" ]
-    },
-    "StepOrder" : {
-      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
-    },
-    "StoredKind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
-    },
-    "ActorId" : {
-      "fields" : {
-        "type" : "String",
-        "name" : "String"
-      }
-    },
-    "Past" : {
-      "fields" : {
-        "name" : "String",
-        "calls" : "long",
-        "changes" : {
-          "list" : "String"
-        },
-        "effects" : {
-          "map" : [ "String", "String" ]
-        },
-        "succeeded" : {
-          "list" : "String"
-        },
-        "undos" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "firstUses" : {
-          "map" : [ "String", "Instant" ]
-        },
-        "refusals" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "children" : {
-          "list" : "String"
-        },
-        "replies" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "inputs" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "tied" : {
-          "optional" : {
-            "list" : "int"
-          }
-        }
-      }
-    },
-    "Undone" : {
-      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
-    },
-    "Reason" : {
-      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
-    },
-    "Call" : {
-      "fields" : {
-        "kind" : "Kind",
-        "name" : "String"
-      }
-    },
-    "Timing" : {
-      "fields" : {
-        "begin" : "long",
-        "millis" : "long",
-        "attempts" : "int"
-      }
-    },
-    "Basis" : {
-      "fields" : {
-        "before" : "long",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "untimed" : {
-          "optional" : "long"
-        }
-      }
-    },
-    "Kind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
-    }
-  }
-}');
-INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need', 1, '2027-01-09 03:17:19.54519+00', '{
+INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need', 1, '2027-01-10 02:30:26.520091+00', '{
   "state" : "Need",
   "messages" : "String",
   "types" : {
@@ -2781,7 +2821,7 @@ INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need'
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Approval', 1, '2027-01-09 03:17:19.55043+00', '{
+INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Approval', 1, '2027-01-10 02:30:26.644936+00', '{
   "state" : "Approval",
   "messages" : "String",
   "types" : {
@@ -2793,19 +2833,19 @@ INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Appro
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock java.lang.String', 1, '2027-01-09 03:17:19.557913+00', '{
+INSERT INTO public.talma_schema VALUES ('restock java.lang.String', 1, '2027-01-10 02:30:26.675135+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('trip java.lang.String', 1, '2027-01-09 03:17:22.105262+00', '{
+INSERT INTO public.talma_schema VALUES ('trip java.lang.String', 1, '2027-01-10 02:30:27.783134+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-09 03:17:22.189968+00', '{
+INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-10 02:30:27.913341+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -3590,7 +3630,7 @@ INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-09 03:17:22.189968+0
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-09 03:17:22.272927+00', '{
+INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-10 02:30:28.00935+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -4375,7 +4415,7 @@ INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-09 03:17:22.272927+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-09 03:17:22.851723+00', '{
+INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-10 02:30:28.062992+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -5160,13 +5200,13 @@ INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-09 03:17:22.851723
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('hotel java.lang.String', 1, '2027-01-09 03:17:23.824148+00', '{
+INSERT INTO public.talma_schema VALUES ('hotel java.lang.String', 1, '2027-01-10 02:30:28.315457+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2027-01-09 03:17:25.679775+00', '{
+INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2027-01-10 02:30:28.995806+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -5183,19 +5223,13 @@ INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('payout java.lang.String', 1, '2027-01-09 03:17:26.039142+00', '{
+INSERT INTO public.talma_schema VALUES ('payout java.lang.String', 1, '2027-01-10 02:30:29.095761+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('invoice java.lang.String', 1, '2027-01-09 03:17:28.219114+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-09 03:17:28.631797+00', '{
+INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-10 02:30:29.680264+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -5980,7 +6014,7 @@ INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-09 03:17:28.63179
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-09 03:17:29.117128+00', '{
+INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-10 02:30:29.75501+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -6765,7 +6799,13 @@ INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-09 03:17:29.117128
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1, '2027-01-09 03:17:30.218553+00', '{
+INSERT INTO public.talma_schema VALUES ('invoice java.lang.String', 1, '2027-01-10 02:30:29.805044+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1, '2027-01-10 02:30:30.10683+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -6782,19 +6822,13 @@ INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('export java.lang.String', 1, '2027-01-09 03:17:31.689456+00', '{
+INSERT INTO public.talma_schema VALUES ('export java.lang.String', 1, '2027-01-10 02:30:30.964788+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('booking java.lang.String', 1, '2027-01-09 03:17:33.85452+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-09 03:17:34.049518+00', '{
+INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-10 02:30:31.790692+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -7579,7 +7613,13 @@ INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-09 03:17:34.04951
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1, '2027-01-09 03:17:34.54658+00', '{
+INSERT INTO public.talma_schema VALUES ('booking java.lang.String', 1, '2027-01-10 02:30:31.826425+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1, '2027-01-10 02:30:32.037567+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -7596,7 +7636,7 @@ INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-09 03:17:36.882862+00', '{
+INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-10 02:30:32.816088+00', '{
   "state" : "StateAndData",
   "messages" : "Seat",
   "types" : {
@@ -7612,26 +7652,7 @@ INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-09 03:17:36.882862+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('wishes', 1, '2027-01-09 03:17:37.00859+00', '{
-  "state" : "Wishes",
-  "messages" : "Show",
-  "types" : {
-    "Wishes" : {
-      "fields" : {
-        "items" : {
-          "list" : "String",
-          "duplicates" : true
-        }
-      }
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "String"
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-09 03:17:37.160823+00', '{
+INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-10 02:30:32.901037+00', '{
   "state" : "int",
   "messages" : "Till",
   "types" : {
@@ -7660,7 +7681,56 @@ INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-09 03:17:37.160823+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-09 03:17:40.608521+00', '{
+INSERT INTO public.talma_schema VALUES ('wishes', 1, '2027-01-10 02:30:32.917942+00', '{
+  "state" : "Wishes",
+  "messages" : "Show",
+  "types" : {
+    "Wishes" : {
+      "fields" : {
+        "items" : {
+          "list" : "String",
+          "duplicates" : true
+        }
+      }
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('locker-tenant', 1, '2027-01-10 02:30:33.88933+00', '{
+  "state" : "Tenant",
+  "messages" : "Show",
+  "types" : {
+    "Tenant" : {
+      "fields" : {
+        "name" : "String"
+      }
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('locker-fee', 1, '2027-01-10 02:30:33.93642+00', '{
+  "state" : {
+    "converted" : [ "Fee (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Fee stores cents" : true
+}');
+INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-10 02:30:33.954387+00', '{
   "state" : "StateAndData",
   "messages" : "Rent",
   "types" : {
@@ -7680,37 +7750,7 @@ INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-09 03:17:40.608521
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker-tenant', 1, '2027-01-09 03:17:40.647525+00', '{
-  "state" : "Tenant",
-  "messages" : "Show",
-  "types" : {
-    "Tenant" : {
-      "fields" : {
-        "name" : "String"
-      }
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "String"
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('locker-fee', 1, '2027-01-09 03:17:40.752559+00', '{
-  "state" : {
-    "converted" : [ "Fee (Jackson)", "String" ]
-  },
-  "messages" : "Show",
-  "types" : {
-    "Show" : {
-      "fields" : { },
-      "reply" : "String"
-    }
-  },
-  "older data keep their values" : true,
-  "Fee stores cents" : true
-}');
-INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-09 03:17:41.619302+00', '{
+INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-10 02:30:34.464726+00', '{
   "state" : "Tenant",
   "messages" : "Show",
   "types" : {
@@ -7727,12 +7767,12 @@ INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-09 03:17:41
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-09 03:17:42.223493+00', '{
+INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-10 02:30:34.807545+00', '{
   "state" : "int",
   "messages" : "Vault",
   "types" : {
     "Vault" : {
-      "parts" : [ "Add", "Take", "Share", "Order", "Audit" ]
+      "parts" : [ "Add", "Take", "Share", "Bequeath", "Tip", "Order", "Audit" ]
     },
     "Add" : {
       "fields" : {
@@ -7750,6 +7790,14 @@ INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-09 03:17:42.223493+
       "fields" : { },
       "reply" : "int"
     },
+    "Bequeath" : {
+      "fields" : { },
+      "reply" : "int"
+    },
+    "Tip" : {
+      "fields" : { },
+      "reply" : "int"
+    },
     "Order" : {
       "fields" : { },
       "reply" : "int"
@@ -7761,13 +7809,13 @@ INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-09 03:17:42.223493+
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit java.lang.String', 1, '2027-01-09 03:17:43.605475+00', '{
+INSERT INTO public.talma_schema VALUES ('deposit java.lang.String', 1, '2027-01-10 02:30:35.743908+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-09 03:17:43.656803+00', '{
+INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-10 02:30:35.782559+00', '{
   "state" : "int",
   "messages" : "Hold",
   "types" : {
@@ -7780,7 +7828,7 @@ INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-09 03:17:43.
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-09 03:17:43.94622+00', '{
+INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-10 02:30:35.849611+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -8565,13 +8613,13 @@ INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-09 03:17:43.94622
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('label java.lang.String', 1, '2027-01-09 03:17:46.583051+00', '{
+INSERT INTO public.talma_schema VALUES ('label java.lang.String', 1, '2027-01-10 02:30:36.710705+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('label', 1, '2027-01-09 03:17:46.937207+00', '{
+INSERT INTO public.talma_schema VALUES ('label', 1, '2027-01-10 02:30:36.802666+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -9356,7 +9404,1040 @@ INSERT INTO public.talma_schema VALUES ('label', 1, '2027-01-09 03:17:46.937207+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-09 03:17:48.359945+00', '{
+INSERT INTO public.talma_schema VALUES ('insurer', 1, '2027-01-10 02:30:37.605457+00', '{
+  "state" : "int",
+  "messages" : "Review",
+  "types" : {
+    "Review" : {
+      "constants" : [ "CRASH", "IGNORE", "REJECT" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('claim', 1, '2027-01-10 02:30:37.638069+00', '{
+  "state" : "Progress",
+  "messages" : "Command",
+  "types" : {
+    "Progress" : {
+      "fields" : {
+        "id" : "String",
+        "trace" : {
+          "map" : [ "String", "String" ]
+        },
+        "status" : "WorkflowStatus",
+        "pending" : {
+          "optional" : "Pending"
+        },
+        "isCancelled" : "boolean",
+        "restarts" : "Restarts",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "frontier" : {
+          "optional" : "Frontier"
+        },
+        "extras" : {
+          "optional" : "Extras"
+        },
+        "ended" : {
+          "optional" : "Instant"
+        },
+        "tied" : {
+          "optional" : "String"
+        },
+        "starters" : {
+          "optional" : "Ties"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        },
+        "callers" : {
+          "optional" : "SignalCallers"
+        }
+      }
+    },
+    "Command" : {
+      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
+    },
+    "WorkflowStatus" : {
+      "fields" : {
+        "phase" : "Phase",
+        "detail" : "String",
+        "until" : {
+          "optional" : "Instant"
+        }
+      }
+    },
+    "Pending" : {
+      "fields" : {
+        "call" : "StoredCall",
+        "key" : "String",
+        "until" : {
+          "optional" : "Instant"
+        },
+        "attempts" : "int",
+        "failure" : {
+          "optional" : "Failure"
+        },
+        "refusals" : {
+          "map" : [ "String", "int" ]
+        },
+        "since" : {
+          "optional" : "Instant"
+        },
+        "halt" : {
+          "optional" : "Halt"
+        },
+        "exhaustion" : {
+          "optional" : "Exhaustion"
+        },
+        "join" : {
+          "optional" : "JoinCondition"
+        }
+      }
+    },
+    "Restarts" : {
+      "fields" : {
+        "count" : "int",
+        "size" : "long"
+      }
+    },
+    "Recipient" : {
+      "parts" : [ "Parent", "Starter" ]
+    },
+    "Encoded" : {
+      "fields" : {
+        "type" : "String",
+        "json" : "String"
+      }
+    },
+    "Frontier" : {
+      "fields" : {
+        "place" : "long",
+        "next" : "Next",
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "isCancelledStuck" : "boolean",
+        "begun" : {
+          "optional" : "Begun"
+        }
+      }
+    },
+    "Extras" : {
+      "fields" : {
+        "own" : {
+          "optional" : "WorkflowStatus"
+        },
+        "branches" : {
+          "map" : [ "String", "Stored" ]
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "checkpoints" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "ticket" : {
+          "optional" : "String"
+        },
+        "permit" : {
+          "optional" : "Permit"
+        },
+        "bug" : {
+          "optional" : "Failure"
+        },
+        "lineage" : "Lineage",
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "cancels" : {
+          "optional" : "Cancels"
+        },
+        "deadlock" : {
+          "optional" : "String"
+        },
+        "child" : {
+          "optional" : "String"
+        },
+        "uncompensated" : {
+          "optional" : "String"
+        },
+        "legacyCalls" : {
+          "optional" : "long"
+        },
+        "parkedSignals" : {
+          "list" : "int"
+        },
+        "abandoned" : {
+          "optional" : "Abandoned"
+        }
+      }
+    },
+    "Ties" : {
+      "fields" : {
+        "parents" : {
+          "map" : [ "String", "String" ]
+        },
+        "holders" : {
+          "map" : [ "String", "String" ]
+        },
+        "told" : {
+          "list" : "Starter"
+        },
+        "lives" : {
+          "map" : [ "String", "Life" ]
+        }
+      }
+    },
+    "Remains" : {
+      "fields" : {
+        "hasPivot" : "boolean",
+        "hasUndos" : "boolean",
+        "isDoubtful" : "boolean",
+        "running" : {
+          "list" : "String"
+        },
+        "differsByTime" : {
+          "optional" : "boolean"
+        }
+      }
+    },
+    "SignalCallers" : {
+      "fields" : {
+        "first" : "int",
+        "retried" : {
+          "list" : "Signal"
+        }
+      }
+    },
+    "Start" : {
+      "fields" : {
+        "input" : "Encoded",
+        "id" : {
+          "optional" : "String"
+        },
+        "caller" : {
+          "optional" : "Caller"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Deliver" : {
+      "fields" : {
+        "id" : "String",
+        "messageClass" : "String",
+        "message" : "Encoded",
+        "sent" : {
+          "optional" : "Instant"
+        },
+        "isFromActor" : "boolean",
+        "isUnread" : "boolean",
+        "caller" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Cancel" : {
+      "fields" : {
+        "isFromActor" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "Abandon" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "SkipUndo" : {
+      "fields" : {
+        "undo" : "String",
+        "id" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "RetryNow" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "ForkAs" : {
+      "fields" : {
+        "name" : "String",
+        "step" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Rerun" : {
+      "fields" : {
+        "id" : "String",
+        "fork" : {
+          "optional" : "ForkAs"
+        },
+        "isOverride" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "StartOver" : {
+      "fields" : {
+        "name" : "String",
+        "id" : "String",
+        "isConfirmed" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "ShowCause" : {
+      "fields" : { },
+      "reply" : {
+        "optional" : "Pending"
+      }
+    },
+    "ShowValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : {
+        "optional" : "Encoded"
+      }
+    },
+    "ShowCancellation" : {
+      "fields" : { },
+      "reply" : "Cancellation"
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "WorkflowStatus"
+    },
+    "AwaitEnd" : {
+      "fields" : { },
+      "reply" : "End"
+    },
+    "ShowPivot" : {
+      "fields" : {
+        "parent" : {
+          "optional" : "Parent"
+        }
+      },
+      "reply" : "Standing"
+    },
+    "ShowBlockers" : {
+      "fields" : { },
+      "reply" : "Blockers"
+    },
+    "Deadlock" : {
+      "fields" : {
+        "advice" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Launch" : {
+      "fields" : {
+        "input" : "Encoded",
+        "starter" : {
+          "optional" : "Recipient"
+        },
+        "life" : {
+          "optional" : "Life"
+        }
+      }
+    },
+    "Watch" : {
+      "fields" : {
+        "parent" : "Recipient",
+        "isStored" : "boolean"
+      }
+    },
+    "Ended" : {
+      "fields" : {
+        "key" : "String",
+        "end" : "End"
+      }
+    },
+    "Reserve" : {
+      "fields" : {
+        "origin" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Inherit" : {
+      "fields" : {
+        "entry" : "Entry"
+      }
+    },
+    "Forked" : {
+      "fields" : {
+        "id" : "String",
+        "lineage" : "Lineage",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "ties" : {
+          "optional" : "Ties"
+        }
+      }
+    },
+    "WakeBranches" : {
+      "fields" : { }
+    },
+    "Overdue" : {
+      "fields" : { }
+    },
+    "Wake" : {
+      "fields" : { }
+    },
+    "TellAgain" : {
+      "fields" : { }
+    },
+    "Expire" : {
+      "fields" : { }
+    },
+    "Admit" : {
+      "fields" : { },
+      "reply" : "Done"
+    },
+    "StepEnded" : {
+      "fields" : {
+        "id" : "String",
+        "entries" : {
+          "list" : "Entry"
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "failed" : {
+          "optional" : "Pending"
+        }
+      },
+      "reply" : "Done"
+    },
+    "StepRuns" : {
+      "fields" : {
+        "id" : "String"
+      },
+      "reply" : "StepOrder"
+    },
+    "NeedsPermit" : {
+      "fields" : {
+        "ticket" : "String",
+        "isOffer" : "boolean",
+        "limit" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "boolean"
+    },
+    "StoreValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        },
+        "value" : "Encoded"
+      },
+      "reply" : "Done"
+    },
+    "Fetched" : {
+      "fields" : {
+        "message" : "Deliver"
+      },
+      "reply" : "Done"
+    },
+    "Look" : {
+      "fields" : { }
+    },
+    "RunEnded" : {
+      "fields" : {
+        "run" : "long"
+      }
+    },
+    "FreeThread" : {
+      "fields" : { }
+    },
+    "Phase" : {
+      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
+    },
+    "StoredCall" : {
+      "fields" : {
+        "kind" : "StoredKind",
+        "name" : "String",
+        "isJoin" : "boolean"
+      }
+    },
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    },
+    "Halt" : {
+      "fields" : {
+        "key" : "String",
+        "starts" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Exhaustion" : {
+      "fields" : {
+        "key" : "String",
+        "time" : "Instant"
+      }
+    },
+    "JoinCondition" : {
+      "fields" : {
+        "key" : "String",
+        "since" : {
+          "optional" : "Instant"
+        },
+        "entries" : "int",
+        "endsAtFailure" : "boolean",
+        "onlyEnd" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Parent" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "key" : "String"
+      }
+    },
+    "Starter" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "before" : "String",
+        "after" : "String"
+      }
+    },
+    "Next" : {
+      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
+    },
+    "Finishing" : {
+      "fields" : {
+        "id" : "String",
+        "until" : "Instant",
+        "isExtended" : "boolean",
+        "isCancelled" : "boolean"
+      }
+    },
+    "Begun" : {
+      "fields" : {
+        "place" : "long",
+        "call" : "StoredCall"
+      }
+    },
+    "Stored" : {
+      "fields" : {
+        "pending" : "Pending",
+        "next" : "Next",
+        "pause" : {
+          "optional" : "WorkflowStatus"
+        },
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "numbers" : {
+          "optional" : "String"
+        },
+        "wholeFailure" : {
+          "optional" : "int"
+        }
+      }
+    },
+    "Permit" : {
+      "fields" : {
+        "limit" : "String",
+        "ticket" : "String",
+        "serial" : "long"
+      }
+    },
+    "Lineage" : {
+      "fields" : {
+        "keys" : {
+          "map" : [ "String", "String" ]
+        },
+        "past" : {
+          "optional" : "Past"
+        },
+        "origin" : {
+          "optional" : "String"
+        },
+        "fork" : {
+          "optional" : "String"
+        },
+        "restart" : {
+          "optional" : "String"
+        },
+        "undone" : {
+          "map" : [ "String", "Undone" ]
+        },
+        "successor" : {
+          "optional" : "String"
+        },
+        "earlierOrigins" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Wanted" : {
+      "fields" : {
+        "limit" : "String",
+        "key" : "long"
+      }
+    },
+    "Cancels" : {
+      "fields" : {
+        "byCaller" : "int",
+        "byDeadline" : "int",
+        "isForced" : "boolean"
+      }
+    },
+    "Abandoned" : {
+      "fields" : {
+        "id" : "String",
+        "calls" : {
+          "list" : "Pending"
+        }
+      }
+    },
+    "Life" : {
+      "fields" : {
+        "actor" : "String",
+        "id" : "String",
+        "erasures" : "long"
+      }
+    },
+    "Signal" : {
+      "fields" : {
+        "place" : "int",
+        "caller" : "String"
+      }
+    },
+    "Caller" : {
+      "fields" : {
+        "workflow" : "String",
+        "id" : "String",
+        "isParent" : "boolean",
+        "isRepeat" : "boolean",
+        "isSole" : "boolean"
+      }
+    },
+    "Answer" : {
+      "fields" : {
+        "reason" : {
+          "optional" : "Reason"
+        },
+        "refusal" : {
+          "optional" : "String"
+        },
+        "isTemporary" : "boolean"
+      }
+    },
+    "Cancellation" : {
+      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
+    },
+    "End" : {
+      "fields" : {
+        "status" : "WorkflowStatus",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        }
+      }
+    },
+    "Standing" : {
+      "fields" : {
+        "isOpen" : "boolean",
+        "isPastPivot" : "boolean",
+        "children" : {
+          "list" : "String"
+        },
+        "hasPivot" : "boolean",
+        "isEnding" : "boolean",
+        "end" : {
+          "optional" : "End"
+        },
+        "undos" : {
+          "list" : "String"
+        },
+        "startsAfterPivot" : {
+          "list" : "String"
+        },
+        "parents" : {
+          "list" : "String"
+        },
+        "failed" : {
+          "list" : "String"
+        },
+        "leftovers" : {
+          "optional" : {
+            "list" : "String"
+          }
+        }
+      }
+    },
+    "Blockers" : {
+      "fields" : {
+        "workflows" : {
+          "list" : "String"
+        },
+        "permits" : {
+          "list" : "Wanted"
+        }
+      }
+    },
+    "Entry" : {
+      "fields" : {
+        "call" : "Call",
+        "value" : "Encoded",
+        "timing" : {
+          "optional" : "Timing"
+        },
+        "next" : {
+          "optional" : "Call"
+        }
+      }
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    },
+    "StepOrder" : {
+      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
+    },
+    "StoredKind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
+    },
+    "ActorId" : {
+      "fields" : {
+        "type" : "String",
+        "name" : "String"
+      }
+    },
+    "Past" : {
+      "fields" : {
+        "name" : "String",
+        "calls" : "long",
+        "changes" : {
+          "list" : "String"
+        },
+        "effects" : {
+          "map" : [ "String", "String" ]
+        },
+        "succeeded" : {
+          "list" : "String"
+        },
+        "undos" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "firstUses" : {
+          "map" : [ "String", "Instant" ]
+        },
+        "refusals" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "children" : {
+          "list" : "String"
+        },
+        "replies" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "inputs" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "tied" : {
+          "optional" : {
+            "list" : "int"
+          }
+        }
+      }
+    },
+    "Undone" : {
+      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
+    },
+    "Reason" : {
+      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
+    },
+    "Call" : {
+      "fields" : {
+        "kind" : "Kind",
+        "name" : "String"
+      }
+    },
+    "Timing" : {
+      "fields" : {
+        "begin" : "long",
+        "millis" : "long",
+        "attempts" : "int"
+      }
+    },
+    "Basis" : {
+      "fields" : {
+        "before" : "long",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "untimed" : {
+          "optional" : "long"
+        }
+      }
+    },
+    "Kind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
+    }
+  }
+}');
+INSERT INTO public.talma_schema VALUES ('claim java.lang.String', 1, '2027-01-10 02:30:37.672675+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('claim dev.talma.workflow.Failure', 1, '2027-01-10 02:30:38.04005+00', '{
+  "state" : "Failure",
+  "messages" : "String",
+  "types" : {
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('terminal', 1, '2027-01-10 02:30:38.571163+00', '{
+  "state" : "int",
+  "messages" : "Payment",
+  "types" : {
+    "Payment" : {
+      "constants" : [ "DECLINED", "OFFLINE", "EXPIRED", "OVER_DAILY_LIMIT" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('pantry', 1, '2027-01-10 02:30:38.927924+00', '{
+  "state" : "Stock",
+  "messages" : "Fill",
+  "types" : {
+    "Stock" : {
+      "fields" : {
+        "shelves" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "prices" : {
+          "map" : [ "String", "int" ]
+        },
+        "recent" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "wanted" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "sizes" : {
+          "list" : "Size",
+          "duplicates" : false
+        },
+        "jars" : {
+          "map" : [ "Size", "int" ]
+        }
+      }
+    },
+    "Fill" : {
+      "fields" : {
+        "stock" : "Stock"
+      },
+      "reply" : "String"
+    },
+    "Size" : {
+      "constants" : [ "SMALL", "MEDIUM", "LARGE" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('cellar', 1, '2027-01-10 02:30:38.956275+00', '{
+  "state" : "Stock",
+  "messages" : "Show",
+  "types" : {
+    "Stock" : {
+      "fields" : {
+        "shelves" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "prices" : {
+          "map" : [ "String", "int" ]
+        },
+        "recent" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "wanted" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "sizes" : {
+          "list" : "Size",
+          "duplicates" : false
+        },
+        "jars" : {
+          "map" : [ "Size", "int" ]
+        }
+      }
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    },
+    "Size" : {
+      "constants" : [ "SMALL", "MEDIUM", "LARGE" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 1, '2027-01-10 02:30:39.680496+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores fax" : true,
+  "Purse stores uses" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-hidden', 1, '2027-01-10 02:30:39.706767+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores pin" : true,
+  "Purse stores uses" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-computed', 1, '2027-01-10 02:30:39.724103+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores uses" : true,
+  "Purse computes euros" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-job java.util.List<java.lang.String>', 1, '2027-01-10 02:30:49.584896+00', '{
+  "state" : {
+    "list" : "String"
+  },
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-renamed', 1, '2027-01-10 02:30:39.768682+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores uses" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-renamed', 2, '2027-01-10 02:30:40.24031+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores balance" : true,
+  "Purse stores uses" : true,
+  "Purse reads cents as balance" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 2, '2027-01-10 02:30:40.26018+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores uses" : true
+}');
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 3, '2027-01-10 02:30:40.668982+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores mail" : true,
+  "Purse stores uses" : true
+}');
+INSERT INTO public.talma_schema VALUES ('shipment java.lang.String', 1, '2027-01-10 02:30:41.161685+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-10 02:30:41.189943+00', '{
   "state" : "int",
   "messages" : "Basket",
   "types" : {
@@ -9412,13 +10493,7 @@ INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-09 03:17:48.359945
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment java.lang.String', 1, '2027-01-09 03:17:48.492559+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-09 03:17:48.608118+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-10 02:30:41.394835+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -10203,7 +11278,7 @@ INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-09 03:17:48.6081
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<java.lang.String>', 1, '2027-01-09 03:17:49.202189+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<java.lang.String>', 1, '2027-01-10 02:30:41.748474+00', '{
   "state" : "Outcome",
   "messages" : "String",
   "types" : {
@@ -10231,7 +11306,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<jav
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1, '2027-01-09 03:17:51.779748+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1, '2027-01-10 02:30:42.523859+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -10248,7 +11323,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Paid', 1, '2027-01-09 03:17:53.419027+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Paid', 1, '2027-01-10 02:30:42.950664+00', '{
   "state" : "Paid",
   "messages" : "String",
   "types" : {
@@ -10260,7 +11335,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Pa
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go', 1, '2027-01-09 03:17:53.575032+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go', 1, '2027-01-10 02:30:43.044731+00', '{
   "state" : "Go",
   "messages" : "String",
   "types" : {
@@ -10270,7 +11345,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-09 03:17:56.283352+00', '{
+INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-10 02:30:44.243949+00', '{
   "state" : "Moved",
   "messages" : "String",
   "types" : {
@@ -10282,7 +11357,7 @@ INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-09 03:17:56
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-09 03:17:56.519405+00', '{
+INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-10 02:30:44.248632+00', '{
   "state" : "State",
   "messages" : "Parcel",
   "types" : {
@@ -10341,7 +11416,7 @@ INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-09 03:17:56.519405
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-09 03:17:56.670683+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-10 02:30:44.482263+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -11126,15 +12201,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-09 03:17:56.67
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job java.util.List<java.lang.String>', 1, '2027-01-09 03:18:11.138158+00', '{
-  "state" : {
-    "list" : "String"
-  },
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-09 03:17:56.983579+00', '{
+INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-10 02:30:44.516721+00', '{
   "state" : "long",
   "messages" : "ProjectionCommand",
   "types" : {
@@ -11200,7 +12267,7 @@ INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-09 03:17:5
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job java.util.List<java.lang.String>', 1, '2027-01-09 03:17:58.158676+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job java.util.List<java.lang.String>', 1, '2027-01-10 02:30:45.200575+00', '{
   "state" : {
     "list" : "String"
   },
@@ -11208,7 +12275,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job java.util.List<java.lang.Str
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-09 03:17:58.186217+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 02:30:45.206632+00', '{
   "state" : "Plan",
   "messages" : "String",
   "types" : {
@@ -11218,7 +12285,13 @@ INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Plan'
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-09 03:17:58.298213+00', '{
+INSERT INTO public.talma_schema VALUES ('order java.time.Instant', 1, '2027-01-10 02:30:49.912553+00', '{
+  "state" : "Instant",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 02:30:45.273021+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -11231,7 +12304,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Recei
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure', 1, '2027-01-09 03:17:58.505316+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure', 1, '2027-01-10 02:30:45.361838+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -11248,7 +12321,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure',
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-09 03:18:05.253218+00', '{
+INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-10 02:30:47.674261+00', '{
   "state" : "State",
   "messages" : "LimitCommand",
   "types" : {
@@ -11407,7 +12480,7 @@ INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-09 03:18:05.253218+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-09 03:18:06.017726+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-job', 1, '2027-01-10 02:30:47.681308+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -12192,792 +13265,7 @@ INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-09 03:18:06.017726
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job', 1, '2027-01-09 03:18:06.177261+00', '{
-  "state" : "Progress",
-  "messages" : "Command",
-  "types" : {
-    "Progress" : {
-      "fields" : {
-        "id" : "String",
-        "trace" : {
-          "map" : [ "String", "String" ]
-        },
-        "status" : "WorkflowStatus",
-        "pending" : {
-          "optional" : "Pending"
-        },
-        "isCancelled" : "boolean",
-        "restarts" : "Restarts",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "frontier" : {
-          "optional" : "Frontier"
-        },
-        "extras" : {
-          "optional" : "Extras"
-        },
-        "ended" : {
-          "optional" : "Instant"
-        },
-        "tied" : {
-          "optional" : "String"
-        },
-        "starters" : {
-          "optional" : "Ties"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        },
-        "callers" : {
-          "optional" : "SignalCallers"
-        }
-      }
-    },
-    "Command" : {
-      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
-    },
-    "WorkflowStatus" : {
-      "fields" : {
-        "phase" : "Phase",
-        "detail" : "String",
-        "until" : {
-          "optional" : "Instant"
-        }
-      }
-    },
-    "Pending" : {
-      "fields" : {
-        "call" : "StoredCall",
-        "key" : "String",
-        "until" : {
-          "optional" : "Instant"
-        },
-        "attempts" : "int",
-        "failure" : {
-          "optional" : "Failure"
-        },
-        "refusals" : {
-          "map" : [ "String", "int" ]
-        },
-        "since" : {
-          "optional" : "Instant"
-        },
-        "halt" : {
-          "optional" : "Halt"
-        },
-        "exhaustion" : {
-          "optional" : "Exhaustion"
-        },
-        "join" : {
-          "optional" : "JoinCondition"
-        }
-      }
-    },
-    "Restarts" : {
-      "fields" : {
-        "count" : "int",
-        "size" : "long"
-      }
-    },
-    "Recipient" : {
-      "parts" : [ "Parent", "Starter" ]
-    },
-    "Encoded" : {
-      "fields" : {
-        "type" : "String",
-        "json" : "String"
-      }
-    },
-    "Frontier" : {
-      "fields" : {
-        "place" : "long",
-        "next" : "Next",
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "isCancelledStuck" : "boolean",
-        "begun" : {
-          "optional" : "Begun"
-        }
-      }
-    },
-    "Extras" : {
-      "fields" : {
-        "own" : {
-          "optional" : "WorkflowStatus"
-        },
-        "branches" : {
-          "map" : [ "String", "Stored" ]
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "checkpoints" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "ticket" : {
-          "optional" : "String"
-        },
-        "permit" : {
-          "optional" : "Permit"
-        },
-        "bug" : {
-          "optional" : "Failure"
-        },
-        "lineage" : "Lineage",
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "cancels" : {
-          "optional" : "Cancels"
-        },
-        "deadlock" : {
-          "optional" : "String"
-        },
-        "child" : {
-          "optional" : "String"
-        },
-        "uncompensated" : {
-          "optional" : "String"
-        },
-        "legacyCalls" : {
-          "optional" : "long"
-        },
-        "parkedSignals" : {
-          "list" : "int"
-        },
-        "abandoned" : {
-          "optional" : "Abandoned"
-        }
-      }
-    },
-    "Ties" : {
-      "fields" : {
-        "parents" : {
-          "map" : [ "String", "String" ]
-        },
-        "holders" : {
-          "map" : [ "String", "String" ]
-        },
-        "told" : {
-          "list" : "Starter"
-        },
-        "lives" : {
-          "map" : [ "String", "Life" ]
-        }
-      }
-    },
-    "Remains" : {
-      "fields" : {
-        "hasPivot" : "boolean",
-        "hasUndos" : "boolean",
-        "isDoubtful" : "boolean",
-        "running" : {
-          "list" : "String"
-        },
-        "differsByTime" : {
-          "optional" : "boolean"
-        }
-      }
-    },
-    "SignalCallers" : {
-      "fields" : {
-        "first" : "int",
-        "retried" : {
-          "list" : "Signal"
-        }
-      }
-    },
-    "Start" : {
-      "fields" : {
-        "input" : "Encoded",
-        "id" : {
-          "optional" : "String"
-        },
-        "caller" : {
-          "optional" : "Caller"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Deliver" : {
-      "fields" : {
-        "id" : "String",
-        "messageClass" : "String",
-        "message" : "Encoded",
-        "sent" : {
-          "optional" : "Instant"
-        },
-        "isFromActor" : "boolean",
-        "isUnread" : "boolean",
-        "caller" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Cancel" : {
-      "fields" : {
-        "isFromActor" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "Abandon" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "SkipUndo" : {
-      "fields" : {
-        "undo" : "String",
-        "id" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "RetryNow" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "ForkAs" : {
-      "fields" : {
-        "name" : "String",
-        "step" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Rerun" : {
-      "fields" : {
-        "id" : "String",
-        "fork" : {
-          "optional" : "ForkAs"
-        },
-        "isOverride" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "StartOver" : {
-      "fields" : {
-        "name" : "String",
-        "id" : "String",
-        "isConfirmed" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "ShowCause" : {
-      "fields" : { },
-      "reply" : {
-        "optional" : "Pending"
-      }
-    },
-    "ShowValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : {
-        "optional" : "Encoded"
-      }
-    },
-    "ShowCancellation" : {
-      "fields" : { },
-      "reply" : "Cancellation"
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "WorkflowStatus"
-    },
-    "AwaitEnd" : {
-      "fields" : { },
-      "reply" : "End"
-    },
-    "ShowPivot" : {
-      "fields" : {
-        "parent" : {
-          "optional" : "Parent"
-        }
-      },
-      "reply" : "Standing"
-    },
-    "ShowBlockers" : {
-      "fields" : { },
-      "reply" : "Blockers"
-    },
-    "Deadlock" : {
-      "fields" : {
-        "advice" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Launch" : {
-      "fields" : {
-        "input" : "Encoded",
-        "starter" : {
-          "optional" : "Recipient"
-        },
-        "life" : {
-          "optional" : "Life"
-        }
-      }
-    },
-    "Watch" : {
-      "fields" : {
-        "parent" : "Recipient",
-        "isStored" : "boolean"
-      }
-    },
-    "Ended" : {
-      "fields" : {
-        "key" : "String",
-        "end" : "End"
-      }
-    },
-    "Reserve" : {
-      "fields" : {
-        "origin" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Inherit" : {
-      "fields" : {
-        "entry" : "Entry"
-      }
-    },
-    "Forked" : {
-      "fields" : {
-        "id" : "String",
-        "lineage" : "Lineage",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "ties" : {
-          "optional" : "Ties"
-        }
-      }
-    },
-    "WakeBranches" : {
-      "fields" : { }
-    },
-    "Overdue" : {
-      "fields" : { }
-    },
-    "Wake" : {
-      "fields" : { }
-    },
-    "TellAgain" : {
-      "fields" : { }
-    },
-    "Expire" : {
-      "fields" : { }
-    },
-    "Admit" : {
-      "fields" : { },
-      "reply" : "Done"
-    },
-    "StepEnded" : {
-      "fields" : {
-        "id" : "String",
-        "entries" : {
-          "list" : "Entry"
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "failed" : {
-          "optional" : "Pending"
-        }
-      },
-      "reply" : "Done"
-    },
-    "StepRuns" : {
-      "fields" : {
-        "id" : "String"
-      },
-      "reply" : "StepOrder"
-    },
-    "NeedsPermit" : {
-      "fields" : {
-        "ticket" : "String",
-        "isOffer" : "boolean",
-        "limit" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "boolean"
-    },
-    "StoreValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        },
-        "value" : "Encoded"
-      },
-      "reply" : "Done"
-    },
-    "Fetched" : {
-      "fields" : {
-        "message" : "Deliver"
-      },
-      "reply" : "Done"
-    },
-    "Look" : {
-      "fields" : { }
-    },
-    "RunEnded" : {
-      "fields" : {
-        "run" : "long"
-      }
-    },
-    "FreeThread" : {
-      "fields" : { }
-    },
-    "Phase" : {
-      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
-    },
-    "StoredCall" : {
-      "fields" : {
-        "kind" : "StoredKind",
-        "name" : "String",
-        "isJoin" : "boolean"
-      }
-    },
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    },
-    "Halt" : {
-      "fields" : {
-        "key" : "String",
-        "starts" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Exhaustion" : {
-      "fields" : {
-        "key" : "String",
-        "time" : "Instant"
-      }
-    },
-    "JoinCondition" : {
-      "fields" : {
-        "key" : "String",
-        "since" : {
-          "optional" : "Instant"
-        },
-        "entries" : "int",
-        "endsAtFailure" : "boolean",
-        "onlyEnd" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Parent" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "key" : "String"
-      }
-    },
-    "Starter" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "before" : "String",
-        "after" : "String"
-      }
-    },
-    "Next" : {
-      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
-    },
-    "Finishing" : {
-      "fields" : {
-        "id" : "String",
-        "until" : "Instant",
-        "isExtended" : "boolean",
-        "isCancelled" : "boolean"
-      }
-    },
-    "Begun" : {
-      "fields" : {
-        "place" : "long",
-        "call" : "StoredCall"
-      }
-    },
-    "Stored" : {
-      "fields" : {
-        "pending" : "Pending",
-        "next" : "Next",
-        "pause" : {
-          "optional" : "WorkflowStatus"
-        },
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "numbers" : {
-          "optional" : "String"
-        },
-        "wholeFailure" : {
-          "optional" : "int"
-        }
-      }
-    },
-    "Permit" : {
-      "fields" : {
-        "limit" : "String",
-        "ticket" : "String",
-        "serial" : "long"
-      }
-    },
-    "Lineage" : {
-      "fields" : {
-        "keys" : {
-          "map" : [ "String", "String" ]
-        },
-        "past" : {
-          "optional" : "Past"
-        },
-        "origin" : {
-          "optional" : "String"
-        },
-        "fork" : {
-          "optional" : "String"
-        },
-        "restart" : {
-          "optional" : "String"
-        },
-        "undone" : {
-          "map" : [ "String", "Undone" ]
-        },
-        "successor" : {
-          "optional" : "String"
-        },
-        "earlierOrigins" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Wanted" : {
-      "fields" : {
-        "limit" : "String",
-        "key" : "long"
-      }
-    },
-    "Cancels" : {
-      "fields" : {
-        "byCaller" : "int",
-        "byDeadline" : "int",
-        "isForced" : "boolean"
-      }
-    },
-    "Abandoned" : {
-      "fields" : {
-        "id" : "String",
-        "calls" : {
-          "list" : "Pending"
-        }
-      }
-    },
-    "Life" : {
-      "fields" : {
-        "actor" : "String",
-        "id" : "String",
-        "erasures" : "long"
-      }
-    },
-    "Signal" : {
-      "fields" : {
-        "place" : "int",
-        "caller" : "String"
-      }
-    },
-    "Caller" : {
-      "fields" : {
-        "workflow" : "String",
-        "id" : "String",
-        "isParent" : "boolean",
-        "isRepeat" : "boolean",
-        "isSole" : "boolean"
-      }
-    },
-    "Answer" : {
-      "fields" : {
-        "reason" : {
-          "optional" : "Reason"
-        },
-        "refusal" : {
-          "optional" : "String"
-        },
-        "isTemporary" : "boolean"
-      }
-    },
-    "Cancellation" : {
-      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
-    },
-    "End" : {
-      "fields" : {
-        "status" : "WorkflowStatus",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        }
-      }
-    },
-    "Standing" : {
-      "fields" : {
-        "isOpen" : "boolean",
-        "isPastPivot" : "boolean",
-        "children" : {
-          "list" : "String"
-        },
-        "hasPivot" : "boolean",
-        "isEnding" : "boolean",
-        "end" : {
-          "optional" : "End"
-        },
-        "undos" : {
-          "list" : "String"
-        },
-        "startsAfterPivot" : {
-          "list" : "String"
-        },
-        "parents" : {
-          "list" : "String"
-        },
-        "failed" : {
-          "list" : "String"
-        },
-        "leftovers" : {
-          "optional" : {
-            "list" : "String"
-          }
-        }
-      }
-    },
-    "Blockers" : {
-      "fields" : {
-        "workflows" : {
-          "list" : "String"
-        },
-        "permits" : {
-          "list" : "Wanted"
-        }
-      }
-    },
-    "Entry" : {
-      "fields" : {
-        "call" : "Call",
-        "value" : "Encoded",
-        "timing" : {
-          "optional" : "Timing"
-        },
-        "next" : {
-          "optional" : "Call"
-        }
-      }
-    },
-    "Done" : {
-      "constants" : [ "DONE" ]
-    },
-    "StepOrder" : {
-      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
-    },
-    "StoredKind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
-    },
-    "ActorId" : {
-      "fields" : {
-        "type" : "String",
-        "name" : "String"
-      }
-    },
-    "Past" : {
-      "fields" : {
-        "name" : "String",
-        "calls" : "long",
-        "changes" : {
-          "list" : "String"
-        },
-        "effects" : {
-          "map" : [ "String", "String" ]
-        },
-        "succeeded" : {
-          "list" : "String"
-        },
-        "undos" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "firstUses" : {
-          "map" : [ "String", "Instant" ]
-        },
-        "refusals" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "children" : {
-          "list" : "String"
-        },
-        "replies" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "inputs" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "tied" : {
-          "optional" : {
-            "list" : "int"
-          }
-        }
-      }
-    },
-    "Undone" : {
-      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
-    },
-    "Reason" : {
-      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
-    },
-    "Call" : {
-      "fields" : {
-        "kind" : "Kind",
-        "name" : "String"
-      }
-    },
-    "Timing" : {
-      "fields" : {
-        "begin" : "long",
-        "millis" : "long",
-        "attempts" : "int"
-      }
-    },
-    "Basis" : {
-      "fields" : {
-        "before" : "long",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "untimed" : {
-          "optional" : "long"
-        }
-      }
-    },
-    "Kind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
-    }
-  }
-}');
-INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-09 03:18:06.430714+00', '{
+INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-10 02:30:47.700946+00', '{
   "state" : "int",
   "messages" : "Station",
   "types" : {
@@ -13003,7 +13291,7 @@ INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-09 03:18:06.43071
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-09 03:18:06.495281+00', '{
+INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-10 02:30:47.722329+00', '{
   "state" : "Outcomes",
   "messages" : "Client",
   "types" : {
@@ -13062,7 +13350,7 @@ INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-09 03:18:06.495281
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-09 03:18:06.588337+00', '{
+INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-10 02:30:47.726998+00', '{
   "state" : "State",
   "messages" : "LimitCommand",
   "types" : {
@@ -13221,7 +13509,7 @@ INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-09 03:18:06.588337+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-09 03:18:06.742599+00', '{
+INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-10 02:30:47.771075+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -14006,7 +14294,7 @@ INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-09 03:18:06.742599+00
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-09 03:18:06.836947+00', '{
+INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-10 02:30:47.824807+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -14791,7 +15079,7 @@ INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-09 03:18:06
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-09 03:18:06.912354+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-10 02:30:47.836637+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -15576,7 +15864,792 @@ INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-09 03:18:06.912354+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-09 03:18:07.035993+00', '{
+INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-10 02:30:47.866755+00', '{
+  "state" : "Progress",
+  "messages" : "Command",
+  "types" : {
+    "Progress" : {
+      "fields" : {
+        "id" : "String",
+        "trace" : {
+          "map" : [ "String", "String" ]
+        },
+        "status" : "WorkflowStatus",
+        "pending" : {
+          "optional" : "Pending"
+        },
+        "isCancelled" : "boolean",
+        "restarts" : "Restarts",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "frontier" : {
+          "optional" : "Frontier"
+        },
+        "extras" : {
+          "optional" : "Extras"
+        },
+        "ended" : {
+          "optional" : "Instant"
+        },
+        "tied" : {
+          "optional" : "String"
+        },
+        "starters" : {
+          "optional" : "Ties"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        },
+        "callers" : {
+          "optional" : "SignalCallers"
+        }
+      }
+    },
+    "Command" : {
+      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
+    },
+    "WorkflowStatus" : {
+      "fields" : {
+        "phase" : "Phase",
+        "detail" : "String",
+        "until" : {
+          "optional" : "Instant"
+        }
+      }
+    },
+    "Pending" : {
+      "fields" : {
+        "call" : "StoredCall",
+        "key" : "String",
+        "until" : {
+          "optional" : "Instant"
+        },
+        "attempts" : "int",
+        "failure" : {
+          "optional" : "Failure"
+        },
+        "refusals" : {
+          "map" : [ "String", "int" ]
+        },
+        "since" : {
+          "optional" : "Instant"
+        },
+        "halt" : {
+          "optional" : "Halt"
+        },
+        "exhaustion" : {
+          "optional" : "Exhaustion"
+        },
+        "join" : {
+          "optional" : "JoinCondition"
+        }
+      }
+    },
+    "Restarts" : {
+      "fields" : {
+        "count" : "int",
+        "size" : "long"
+      }
+    },
+    "Recipient" : {
+      "parts" : [ "Parent", "Starter" ]
+    },
+    "Encoded" : {
+      "fields" : {
+        "type" : "String",
+        "json" : "String"
+      }
+    },
+    "Frontier" : {
+      "fields" : {
+        "place" : "long",
+        "next" : "Next",
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "isCancelledStuck" : "boolean",
+        "begun" : {
+          "optional" : "Begun"
+        }
+      }
+    },
+    "Extras" : {
+      "fields" : {
+        "own" : {
+          "optional" : "WorkflowStatus"
+        },
+        "branches" : {
+          "map" : [ "String", "Stored" ]
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "checkpoints" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "ticket" : {
+          "optional" : "String"
+        },
+        "permit" : {
+          "optional" : "Permit"
+        },
+        "bug" : {
+          "optional" : "Failure"
+        },
+        "lineage" : "Lineage",
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "cancels" : {
+          "optional" : "Cancels"
+        },
+        "deadlock" : {
+          "optional" : "String"
+        },
+        "child" : {
+          "optional" : "String"
+        },
+        "uncompensated" : {
+          "optional" : "String"
+        },
+        "legacyCalls" : {
+          "optional" : "long"
+        },
+        "parkedSignals" : {
+          "list" : "int"
+        },
+        "abandoned" : {
+          "optional" : "Abandoned"
+        }
+      }
+    },
+    "Ties" : {
+      "fields" : {
+        "parents" : {
+          "map" : [ "String", "String" ]
+        },
+        "holders" : {
+          "map" : [ "String", "String" ]
+        },
+        "told" : {
+          "list" : "Starter"
+        },
+        "lives" : {
+          "map" : [ "String", "Life" ]
+        }
+      }
+    },
+    "Remains" : {
+      "fields" : {
+        "hasPivot" : "boolean",
+        "hasUndos" : "boolean",
+        "isDoubtful" : "boolean",
+        "running" : {
+          "list" : "String"
+        },
+        "differsByTime" : {
+          "optional" : "boolean"
+        }
+      }
+    },
+    "SignalCallers" : {
+      "fields" : {
+        "first" : "int",
+        "retried" : {
+          "list" : "Signal"
+        }
+      }
+    },
+    "Start" : {
+      "fields" : {
+        "input" : "Encoded",
+        "id" : {
+          "optional" : "String"
+        },
+        "caller" : {
+          "optional" : "Caller"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Deliver" : {
+      "fields" : {
+        "id" : "String",
+        "messageClass" : "String",
+        "message" : "Encoded",
+        "sent" : {
+          "optional" : "Instant"
+        },
+        "isFromActor" : "boolean",
+        "isUnread" : "boolean",
+        "caller" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Cancel" : {
+      "fields" : {
+        "isFromActor" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "Abandon" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "SkipUndo" : {
+      "fields" : {
+        "undo" : "String",
+        "id" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "RetryNow" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "ForkAs" : {
+      "fields" : {
+        "name" : "String",
+        "step" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Rerun" : {
+      "fields" : {
+        "id" : "String",
+        "fork" : {
+          "optional" : "ForkAs"
+        },
+        "isOverride" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "StartOver" : {
+      "fields" : {
+        "name" : "String",
+        "id" : "String",
+        "isConfirmed" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "ShowCause" : {
+      "fields" : { },
+      "reply" : {
+        "optional" : "Pending"
+      }
+    },
+    "ShowValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : {
+        "optional" : "Encoded"
+      }
+    },
+    "ShowCancellation" : {
+      "fields" : { },
+      "reply" : "Cancellation"
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "WorkflowStatus"
+    },
+    "AwaitEnd" : {
+      "fields" : { },
+      "reply" : "End"
+    },
+    "ShowPivot" : {
+      "fields" : {
+        "parent" : {
+          "optional" : "Parent"
+        }
+      },
+      "reply" : "Standing"
+    },
+    "ShowBlockers" : {
+      "fields" : { },
+      "reply" : "Blockers"
+    },
+    "Deadlock" : {
+      "fields" : {
+        "advice" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Launch" : {
+      "fields" : {
+        "input" : "Encoded",
+        "starter" : {
+          "optional" : "Recipient"
+        },
+        "life" : {
+          "optional" : "Life"
+        }
+      }
+    },
+    "Watch" : {
+      "fields" : {
+        "parent" : "Recipient",
+        "isStored" : "boolean"
+      }
+    },
+    "Ended" : {
+      "fields" : {
+        "key" : "String",
+        "end" : "End"
+      }
+    },
+    "Reserve" : {
+      "fields" : {
+        "origin" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Inherit" : {
+      "fields" : {
+        "entry" : "Entry"
+      }
+    },
+    "Forked" : {
+      "fields" : {
+        "id" : "String",
+        "lineage" : "Lineage",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "ties" : {
+          "optional" : "Ties"
+        }
+      }
+    },
+    "WakeBranches" : {
+      "fields" : { }
+    },
+    "Overdue" : {
+      "fields" : { }
+    },
+    "Wake" : {
+      "fields" : { }
+    },
+    "TellAgain" : {
+      "fields" : { }
+    },
+    "Expire" : {
+      "fields" : { }
+    },
+    "Admit" : {
+      "fields" : { },
+      "reply" : "Done"
+    },
+    "StepEnded" : {
+      "fields" : {
+        "id" : "String",
+        "entries" : {
+          "list" : "Entry"
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "failed" : {
+          "optional" : "Pending"
+        }
+      },
+      "reply" : "Done"
+    },
+    "StepRuns" : {
+      "fields" : {
+        "id" : "String"
+      },
+      "reply" : "StepOrder"
+    },
+    "NeedsPermit" : {
+      "fields" : {
+        "ticket" : "String",
+        "isOffer" : "boolean",
+        "limit" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "boolean"
+    },
+    "StoreValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        },
+        "value" : "Encoded"
+      },
+      "reply" : "Done"
+    },
+    "Fetched" : {
+      "fields" : {
+        "message" : "Deliver"
+      },
+      "reply" : "Done"
+    },
+    "Look" : {
+      "fields" : { }
+    },
+    "RunEnded" : {
+      "fields" : {
+        "run" : "long"
+      }
+    },
+    "FreeThread" : {
+      "fields" : { }
+    },
+    "Phase" : {
+      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
+    },
+    "StoredCall" : {
+      "fields" : {
+        "kind" : "StoredKind",
+        "name" : "String",
+        "isJoin" : "boolean"
+      }
+    },
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    },
+    "Halt" : {
+      "fields" : {
+        "key" : "String",
+        "starts" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Exhaustion" : {
+      "fields" : {
+        "key" : "String",
+        "time" : "Instant"
+      }
+    },
+    "JoinCondition" : {
+      "fields" : {
+        "key" : "String",
+        "since" : {
+          "optional" : "Instant"
+        },
+        "entries" : "int",
+        "endsAtFailure" : "boolean",
+        "onlyEnd" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Parent" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "key" : "String"
+      }
+    },
+    "Starter" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "before" : "String",
+        "after" : "String"
+      }
+    },
+    "Next" : {
+      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
+    },
+    "Finishing" : {
+      "fields" : {
+        "id" : "String",
+        "until" : "Instant",
+        "isExtended" : "boolean",
+        "isCancelled" : "boolean"
+      }
+    },
+    "Begun" : {
+      "fields" : {
+        "place" : "long",
+        "call" : "StoredCall"
+      }
+    },
+    "Stored" : {
+      "fields" : {
+        "pending" : "Pending",
+        "next" : "Next",
+        "pause" : {
+          "optional" : "WorkflowStatus"
+        },
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "numbers" : {
+          "optional" : "String"
+        },
+        "wholeFailure" : {
+          "optional" : "int"
+        }
+      }
+    },
+    "Permit" : {
+      "fields" : {
+        "limit" : "String",
+        "ticket" : "String",
+        "serial" : "long"
+      }
+    },
+    "Lineage" : {
+      "fields" : {
+        "keys" : {
+          "map" : [ "String", "String" ]
+        },
+        "past" : {
+          "optional" : "Past"
+        },
+        "origin" : {
+          "optional" : "String"
+        },
+        "fork" : {
+          "optional" : "String"
+        },
+        "restart" : {
+          "optional" : "String"
+        },
+        "undone" : {
+          "map" : [ "String", "Undone" ]
+        },
+        "successor" : {
+          "optional" : "String"
+        },
+        "earlierOrigins" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Wanted" : {
+      "fields" : {
+        "limit" : "String",
+        "key" : "long"
+      }
+    },
+    "Cancels" : {
+      "fields" : {
+        "byCaller" : "int",
+        "byDeadline" : "int",
+        "isForced" : "boolean"
+      }
+    },
+    "Abandoned" : {
+      "fields" : {
+        "id" : "String",
+        "calls" : {
+          "list" : "Pending"
+        }
+      }
+    },
+    "Life" : {
+      "fields" : {
+        "actor" : "String",
+        "id" : "String",
+        "erasures" : "long"
+      }
+    },
+    "Signal" : {
+      "fields" : {
+        "place" : "int",
+        "caller" : "String"
+      }
+    },
+    "Caller" : {
+      "fields" : {
+        "workflow" : "String",
+        "id" : "String",
+        "isParent" : "boolean",
+        "isRepeat" : "boolean",
+        "isSole" : "boolean"
+      }
+    },
+    "Answer" : {
+      "fields" : {
+        "reason" : {
+          "optional" : "Reason"
+        },
+        "refusal" : {
+          "optional" : "String"
+        },
+        "isTemporary" : "boolean"
+      }
+    },
+    "Cancellation" : {
+      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
+    },
+    "End" : {
+      "fields" : {
+        "status" : "WorkflowStatus",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        }
+      }
+    },
+    "Standing" : {
+      "fields" : {
+        "isOpen" : "boolean",
+        "isPastPivot" : "boolean",
+        "children" : {
+          "list" : "String"
+        },
+        "hasPivot" : "boolean",
+        "isEnding" : "boolean",
+        "end" : {
+          "optional" : "End"
+        },
+        "undos" : {
+          "list" : "String"
+        },
+        "startsAfterPivot" : {
+          "list" : "String"
+        },
+        "parents" : {
+          "list" : "String"
+        },
+        "failed" : {
+          "list" : "String"
+        },
+        "leftovers" : {
+          "optional" : {
+            "list" : "String"
+          }
+        }
+      }
+    },
+    "Blockers" : {
+      "fields" : {
+        "workflows" : {
+          "list" : "String"
+        },
+        "permits" : {
+          "list" : "Wanted"
+        }
+      }
+    },
+    "Entry" : {
+      "fields" : {
+        "call" : "Call",
+        "value" : "Encoded",
+        "timing" : {
+          "optional" : "Timing"
+        },
+        "next" : {
+          "optional" : "Call"
+        }
+      }
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    },
+    "StepOrder" : {
+      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
+    },
+    "StoredKind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
+    },
+    "ActorId" : {
+      "fields" : {
+        "type" : "String",
+        "name" : "String"
+      }
+    },
+    "Past" : {
+      "fields" : {
+        "name" : "String",
+        "calls" : "long",
+        "changes" : {
+          "list" : "String"
+        },
+        "effects" : {
+          "map" : [ "String", "String" ]
+        },
+        "succeeded" : {
+          "list" : "String"
+        },
+        "undos" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "firstUses" : {
+          "map" : [ "String", "Instant" ]
+        },
+        "refusals" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "children" : {
+          "list" : "String"
+        },
+        "replies" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "inputs" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "tied" : {
+          "optional" : {
+            "list" : "int"
+          }
+        }
+      }
+    },
+    "Undone" : {
+      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
+    },
+    "Reason" : {
+      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
+    },
+    "Call" : {
+      "fields" : {
+        "kind" : "Kind",
+        "name" : "String"
+      }
+    },
+    "Timing" : {
+      "fields" : {
+        "begin" : "long",
+        "millis" : "long",
+        "attempts" : "int"
+      }
+    },
+    "Basis" : {
+      "fields" : {
+        "before" : "long",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "untimed" : {
+          "optional" : "long"
+        }
+      }
+    },
+    "Kind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
+    }
+  }
+}');
+INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-10 02:30:47.903787+00', '{
   "state" : "Done",
   "messages" : "Done",
   "types" : {
@@ -15586,7 +16659,7 @@ INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-09 03:18:07.03
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-09 03:18:09.058523+00', '{
+INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 02:30:48.255008+00', '{
   "state" : "Ticket",
   "messages" : "String",
   "types" : {
@@ -15607,7 +16680,7 @@ INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-09 03:18:09.090387+00', '{
+INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 02:30:48.260447+00', '{
   "state" : "Ticket",
   "messages" : "String",
   "types" : {
@@ -15628,7 +16701,7 @@ INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 1, '2027-01-09 03:18:09.319488+00', '{
+INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 1, '2027-01-10 02:30:48.371695+00', '{
   "state" : {
     "list" : "String"
   },
@@ -15636,7 +16709,7 @@ INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-09 03:18:09.349118+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 02:30:48.385327+00', '{
   "state" : "Plan",
   "messages" : "String",
   "types" : {
@@ -15646,7 +16719,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-09 03:18:09.517941+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 02:30:48.43714+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -15659,7 +16732,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2027-01-09 03:18:09.771309+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2027-01-10 02:30:48.605761+00', '{
   "state" : "Note",
   "messages" : "String",
   "types" : {
@@ -15671,13 +16744,13 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job java.lang.String', 1, '2027-01-09 03:18:10.132431+00', '{
+INSERT INTO public.talma_schema VALUES ('job java.lang.String', 1, '2027-01-10 02:30:48.851989+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '2027-01-09 03:18:10.158004+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '2027-01-10 02:30:48.881199+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -15694,7 +16767,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '20
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.util.List<java.lang.String>>', 1, '2027-01-09 03:18:10.52225+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.util.List<java.lang.String>>', 1, '2027-01-10 02:30:49.234136+00', '{
   "state" : "Outcome",
   "messages" : "String",
   "types" : {
@@ -15724,7 +16797,25 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.uti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-09 03:18:11.163626+00', '{
+INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>', 1, '2027-01-10 02:30:49.723442+00', '{
+  "state" : {
+    "list" : "String"
+  },
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 02:30:49.738845+00', '{
+  "state" : "Plan",
+  "messages" : "String",
+  "types" : {
+    "Plan" : {
+      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 02:30:49.606456+00', '{
   "state" : "Plan",
   "messages" : "String",
   "types" : {
@@ -15734,36 +16825,7 @@ INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Plan
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order java.lang.String', 1, '2027-01-09 03:18:12.011217+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('order java.time.Instant', 1, '2027-01-09 03:18:12.419607+00', '{
-  "state" : "Instant",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('order dev.talma.workflow.Failure', 1, '2027-01-09 03:18:13.645099+00', '{
-  "state" : "Failure",
-  "messages" : "String",
-  "types" : {
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-09 03:18:11.328437+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 02:30:49.653302+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -15776,7 +16838,13 @@ INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Rece
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>', 1, '2027-01-09 03:18:11.585093+00', '{
+INSERT INTO public.talma_schema VALUES ('order java.lang.String', 1, '2027-01-10 02:30:49.781462+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-order java.util.List<java.lang.String>', 1, '2027-01-10 02:30:50.721926+00', '{
   "state" : {
     "list" : "String"
   },
@@ -15784,7 +16852,7 @@ INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>'
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order dev.talma.upgrade.Orders$Plan', 1, '2027-01-09 03:18:11.663372+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 02:30:50.723695+00', '{
   "state" : "Plan",
   "messages" : "String",
   "types" : {
@@ -15794,43 +16862,7 @@ INSERT INTO public.talma_schema VALUES ('order dev.talma.upgrade.Orders$Plan', 1
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order java.lang.Integer', 1, '2027-01-09 03:18:15.52424+00', '{
-  "state" : "int",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order java.util.List<java.lang.String>', 1, '2027-01-09 03:18:17.025458+00', '{
-  "state" : {
-    "list" : "String"
-  },
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order dev.talma.upgrade.Orders$Plan', 1, '2027-01-09 03:18:17.117628+00', '{
-  "state" : "Plan",
-  "messages" : "String",
-  "types" : {
-    "Plan" : {
-      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order java.lang.String', 1, '2027-01-09 03:18:17.365097+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('rental java.lang.String', 1, '2027-01-09 03:18:17.759269+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('rental dev.talma.workflow.Failure', 1, '2027-01-09 03:18:18.332123+00', '{
+INSERT INTO public.talma_schema VALUES ('rental dev.talma.workflow.Failure', 1, '2027-01-10 02:30:50.951655+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -15847,13 +16879,13 @@ INSERT INTO public.talma_schema VALUES ('rental dev.talma.workflow.Failure', 1, 
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental java.time.Instant', 1, '2027-01-09 03:18:18.602304+00', '{
+INSERT INTO public.talma_schema VALUES ('rental java.time.Instant', 1, '2027-01-10 02:30:50.983867+00', '{
   "state" : "Instant",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Returned', 1, '2027-01-09 03:18:19.486547+00', '{
+INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Returned', 1, '2027-01-10 02:30:51.094614+00', '{
   "state" : "Returned",
   "messages" : "String",
   "types" : {
@@ -15863,154 +16895,213 @@ INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Return
   },
   "older data keep their values" : true
 }');
+INSERT INTO public.talma_schema VALUES ('order dev.talma.workflow.Failure', 1, '2027-01-10 02:30:50.21224+00', '{
+  "state" : "Failure",
+  "messages" : "String",
+  "types" : {
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order java.lang.Integer', 1, '2027-01-10 02:30:50.493736+00', '{
+  "state" : "int",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-order java.lang.String', 1, '2027-01-10 02:30:50.763889+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('rental java.lang.String', 1, '2027-01-10 02:30:50.838968+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
 
 
 --
 -- Data for Name: talma_state; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_state VALUES ('shelf', 'north', 1, 2, NULL, NULL, '2027-01-09 03:17:20.17491+00', '6', NULL, NULL, true, 1, 3305351677050069639);
-INSERT INTO public.talma_state VALUES ('restock', 'begun', 2, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:17:20.536482+00', '{"id":"af1cc3e3-0577-48a2-bca1-23188ab93f7a","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3305351677050069639);
-INSERT INTO public.talma_state VALUES ('hotel', 'open', 4, 5, NULL, NULL, '2027-01-09 03:17:24.559412+00', '{"id":"5bf211e5-83c6-4998-8365-c18dd3dc3fe2","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Oslo\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"a970c1fd-7d51-40ea-be5f-05c5b4429664":"trip:open"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 3479883662435220601);
-INSERT INTO public.talma_state VALUES ('trip', 'open', 3, 6, NULL, NULL, '2027-01-09 03:17:24.749555+00', '{"id":"a970c1fd-7d51-40ea-be5f-05c5b4429664","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"f4b051d9-331e-3537-9169-8f8cbe0b2481","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"hotel:open","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3479883662435220601);
-INSERT INTO public.talma_state VALUES ('hotel', 'called-off', 6, 4, NULL, NULL, '2027-01-09 03:17:25.139548+00', '{"id":"e3ff8bf6-8b8e-4b07-b821-6abaf868a1b7","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Rome\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"47860475-d020-4a75-b78b-8ed8db4dde23":"trip:called-off"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 3479883662435220601);
-INSERT INTO public.talma_state VALUES ('trip', 'called-off', 5, 9, NULL, NULL, '2027-01-09 03:17:25.954512+00', '{"id":"47860475-d020-4a75-b78b-8ed8db4dde23","trace":{},"status":{"phase":"CANCELLED","detail":"Cancelled at the wait for the message \"Go\"","until":null},"pending":null,"isCancelled":true,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'CANCELLED', false, NULL, NULL, 3479883662435220601);
-INSERT INTO public.talma_state VALUES ('payout', 'late', 7, 3, '2026-01-01 02:00:00+00', NULL, '2027-01-09 03:17:26.324599+00', '{"id":"947e5987-2155-4179-961c-0169113a9d78","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"transfer\", after java.io.IOException: the bank is down","until":"2026-01-01T02:00:00Z"},"pending":{"call":{"kind":"STEP","name":"transfer","isJoin":false},"key":"e8520377-1a1c-3144-9670-5d2f75247c8f","until":"2026-01-01T02:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Trips.transfer(Trips.java:80)\n\tat dev.talma.upgrade.Trips.lambda$new$5(Trips.java:63)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Trips.lambda$new$4(Trips.java:60)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"transfer","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3479883662435220601);
-INSERT INTO public.talma_state VALUES ('invoice', 'fallback', 9, 4, NULL, NULL, '2027-01-09 03:17:30.447223+00', '{"id":"9b84d474-4ae8-4734-8239-740a22d9ae08","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"card\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"b5668081-c81c-3ddf-9ee3-f8cdfe3e299e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('invoice', 'open', 8, 4, NULL, NULL, '2027-01-09 03:17:29.883155+00', '{"id":"fe3d27db-0fa1-4d02-abef-bb58e936b839","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"f06809ca-0c0b-377d-83d1-543d37e44e4e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('vault', 'bob', 31, 1, NULL, NULL, '2027-01-09 03:17:42.547034+00', '1', NULL, NULL, NULL, NULL, 4513385395223502064);
-INSERT INTO public.talma_state VALUES ('vault', 'eve', 32, 2, NULL, NULL, '2027-01-09 03:17:42.740389+00', '2', NULL, NULL, NULL, NULL, 4513385395223502064);
-INSERT INTO public.talma_state VALUES ('invoice', 'helpless', 10, 3, NULL, NULL, '2027-01-09 03:17:30.731777+00', '{"id":"e274aa95-c7c1-45b8-85e2-ef4c73e15721","trace":{},"status":{"phase":"STUCK","detail":"the step \"book\" waits for help: java.io.IOException: the service is down; with WorkflowType.withKeepTrying, Talma retries such a step by itself","until":null},"pending":{"call":{"kind":"STEP","name":"book","isJoin":false},"key":"457c6411-0c0a-3824-b0e6-8a5c07a15bcd","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('order', 'pivoted', 128, 3, NULL, NULL, '2027-01-09 03:18:15.177112+00', '{"id":"e4cefe42-cdf7-4ea0-82b2-0230a97cc836","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"3455fa20-ce36-3336-91da-95db77ac1dc9","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('invoice', 'rejected', 11, 7, NULL, NULL, '2027-01-09 03:17:31.584202+00', '{"id":"423f5e66-20e2-4d89-ae3e-debd8326aaf1","trace":{},"status":{"phase":"FAILED","detail":"The step \"book\" has failed: no such account","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":"successor","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2025-12-31T23:59:55Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('export', 'slow', 14, 3, '2026-01-01 00:00:06+00', NULL, '2027-01-09 03:17:32.683318+00', '{"id":"48fa66c0-d576-4425-b5ac-2af292f13e5b","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"5ea24dd2-1c96-36da-8f7d-08a2be6402fa","until":"2025-12-31T23:59:56Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:101)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('invoice', 'successor', 12, 5, NULL, NULL, '2027-01-09 03:17:31.654409+00', '{"id":"792f24f2-2411-43ac-af8b-2300e4c16537","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"18454b19-7b22-3ad3-9e92-524ba9003834","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"rejected","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('export', 'halted', 13, 3, '2026-01-01 00:00:55+00', NULL, '2027-01-09 03:17:32.151655+00', '{"id":"208794e4-46d4-46ee-af32-abf2618f3486","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"400e5890-e649-3158-979f-26ecf458d0f7","until":null,"attempts":0,"failure":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:328)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":{"key":"400e5890-e649-3158-979f-26ecf458d0f7","starts":["95e1901d2d117829"]},"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:328)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('order', 'pivot-stuck', 132, 3, NULL, NULL, '2027-01-09 03:18:15.427431+00', '{"id":"198f0546-1ab4-485e-b758-f6a08b0b4c3e","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"09934b60-e578-3963-bf22-4bcad27d35f1","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'waiter-b', 142, 2, NULL, NULL, '2027-01-09 03:18:16.171759+00', '{"id":"3c627cf0-44e8-4114-b65e-213ea5abfe73","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"f4577b62-a4d9-3b79-90cd-e3fa11dcfafe","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'waiter-a', 145, 2, NULL, NULL, '2027-01-09 03:18:16.442971+00', '{"id":"b8ccde81-dd13-4445-87be-ebd5d0dc4471","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"fe4646b9-9248-377f-ba69-abc0d2e0111a","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('limited-order', 'served', 152, 5, NULL, NULL, '2027-01-09 03:18:17.53601+00', '{"id":"4aa11c8b-2d11-4ff2-955b-5e317311ad1d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"cfe3520f-c3b9-3e1a-8aad-f7ae8b66c04c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":{"limit":"desk","ticket":"4aa11c8b-2d11-4ff2-955b-5e317311ad1d","serial":1},"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('export', 'queued', 15, 4, '2026-01-01 00:00:57+00', NULL, '2027-01-09 03:17:32.935389+00', '{"id":"7ba53985-f2ea-4636-b1ea-ffd1dbe82a70","trace":{},"status":{"phase":"WAITING","detail":"a retry lane for the next attempt of the step \"upload\", after java.io.IOException: the service is down","until":"2026-01-01T00:00:57Z"},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"cc1093dd-06c5-383e-b818-292a9c3352a4","until":"2025-12-31T23:59:57Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:56Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4516941073202768169);
-INSERT INTO public.talma_state VALUES ('booking', 'hanging', 16, 5, '2026-01-01 00:00:00.820824+00', NULL, '2027-01-09 03:17:34.81913+00', '{"id":"06a9f24f-7854-4c77-9f51-e974d2da4bd4","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S","until":"2026-01-01T00:00:00.820824139Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"83ab8eeb-e4b5-39df-b3ec-a145e34755b1","until":"2026-01-01T00:00:00.820824139Z","attempts":1,"failure":{"exception":"java.util.concurrent.TimeoutException","message":"The attempt has taken longer than PT2S","trace":"java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S\n\tat dev.talma.workflow.internal.run.AttemptExecutor.late(AttemptExecutor.java:484)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.giveUp(AttemptExecutor.java:471)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$2(AttemptExecutor.java:282)\n\tat dev.talma.testkit.VirtualTime.runUntil(VirtualTime.java:462)\n\tat dev.talma.testkit.VirtualTime.move(VirtualTime.java:431)\n\tat dev.talma.testkit.VirtualTime.advance(VirtualTime.java:257)\n\tat dev.talma.upgrade.Bookings.write(Bookings.java:94)\n\tat dev.talma.upgrade.ReleasedDataWriter.write(ReleasedDataWriter.java:97)\n\tat dev.talma.upgrade.ReleasedDataWriter.writeInto(ReleasedDataWriter.java:70)\n\tat dev.talma.upgrade.ReleasedDataWriter.main(ReleasedDataWriter.java:47)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:58Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4223489243059561978);
-INSERT INTO public.talma_state VALUES ('vault', 'kim', 33, 3, '2026-01-01 00:00:10+00', '2026-01-01 00:10:00+00', '2027-01-09 03:17:42.983827+00', NULL, NULL, NULL, NULL, NULL, 4513385395223502064);
-INSERT INTO public.talma_state VALUES ('booking', 'late', 17, 3, '2026-01-01 00:10:00+00', NULL, '2027-01-09 03:17:35.175408+00', '{"id":"d54eb9ad-e7c8-468d-bc0d-97fb29e90c4f","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after dev.talma.workflow.NothingToUndoException: no such payment","until":"2026-01-01T00:10:00Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"dbaeed4f-cff6-3133-a946-4d57932d7808","until":"2026-01-01T00:10:00Z","attempts":0,"failure":{"exception":"dev.talma.workflow.NothingToUndoException","message":"no such payment","trace":"dev.talma.workflow.NothingToUndoException: no such payment\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:75)\n\tat dev.talma.upgrade.Bookings.lambda$book$1(Bookings.java:54)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$undoOf$0(WorkflowFacade.java:293)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$registerUndo$0(WorkflowFacade.java:276)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:89)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:94)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4223489243059561978);
-INSERT INTO public.talma_state VALUES ('shipment', 'second run', 51, 6, NULL, NULL, '2027-01-09 03:17:52.851701+00', '{"id":"3ec8248a-6d5f-4422-b4a7-5c21c4639b5f","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"first run","fork":null,"restart":null,"undone":{},"successor":"third run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('wallet', 'paid/till', 82, 1, NULL, NULL, '2027-01-09 03:18:10.116954+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'parent', 83, 4, NULL, NULL, '2027-01-09 03:18:10.449285+00', '{"id":"54e148dd-d713-4b94-a81f-4084337b17c6","trace":{},"status":{"phase":"WAITING","detail":"the wait for the workflow \"job:parent/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"job:parent/child","isJoin":false},"key":"11465fe0-7dfe-3ee7-8a8a-c30f11797d7e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('booking', 'offline', 18, 4, '2026-01-01 00:00:34.005+00', NULL, '2027-01-09 03:17:35.718157+00', '{"id":"0e791adc-6970-42e1-bbca-b242b9c41b2a","trace":{},"status":{"phase":"STUCK","detail":"the step \"ticket\" keeps failing: java.io.IOException: the printer is down","until":"2026-01-01T00:00:34.005Z"},"pending":{"call":{"kind":"STEP","name":"ticket","isJoin":false},"key":"c7131b9e-d30c-3b9c-8fb9-3162eec89021","until":"2026-01-01T00:00:34.005Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the printer is down","trace":"java.io.IOException: the printer is down\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:77)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4223489243059561978);
-INSERT INTO public.talma_state VALUES ('order', 'importing', 135, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:15.696895+00', '{"id":"67d9293a-5935-4d5b-bd9e-6f01ad998f97","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":{"type":"java.lang.Integer","json":"2"},"checkpoints":{"8e291cf3-f9b1-3df7-b2d8-2472fa3a5f01":{"type":"java.lang.Integer","json":"2"}},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'holder', 139, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:15.739165+00', '{"id":"0b0d52b2-b3c0-4230-8779-6eab37dba89c","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'urgent', 149, 2, NULL, NULL, '2027-01-09 03:18:16.751498+00', '{"id":"4f3e5ca0-844f-4ee4-9508-833a6f3d1769","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"ac79900a-d7dd-3703-b511-01f1646f56d9","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('booking', 'unreleased', 19, 4, NULL, NULL, '2027-01-09 03:17:36.004307+00', '{"id":"e5f8f54e-0859-4f64-aa69-2454aae9ffbf","trace":{},"status":{"phase":"FAILED","detail":"The step \"seat\" has failed: java.io.IOException: the answer is lost","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":"these steps have failed or were cancelled, and the undo that their undoneBy names has not run: the step \"seat\"","legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 4223489243059561978);
-INSERT INTO public.talma_state VALUES ('limited-order', 'next', 156, 2, NULL, NULL, '2027-01-09 03:18:17.671888+00', '{"id":"acaa98f4-3089-4caa-b240-91c24ff91661","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"desk\" for the workflow","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"acaa98f4-3089-4caa-b240-91c24ff91661","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"desk","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('booking', 'paid', 20, 4, NULL, NULL, '2027-01-09 03:17:36.310981+00', '{"id":"5ffabfd5-c400-49dd-8fa5-ec03045ad591","trace":{},"status":{"phase":"FAILED","detail":"no ticket","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 4223489243059561978);
-INSERT INTO public.talma_state VALUES ('seat', '12a', 21, 1, '2026-01-01 00:10:00+00', NULL, '2027-01-09 03:17:37.337334+00', '{"state":"held","data":0}', NULL, NULL, NULL, NULL, 1193956456745466218);
-INSERT INTO public.talma_state VALUES ('wishes', 'ada', 22, 1, NULL, NULL, '2027-01-09 03:17:37.48323+00', '{"items":["tea","tea"]}', NULL, NULL, NULL, NULL, 1193956456745466218);
-INSERT INTO public.talma_state VALUES ('till', 'north', 25, 2, NULL, NULL, '2027-01-09 03:17:38.106512+00', '5', NULL, NULL, NULL, NULL, 4115930951476751734);
-INSERT INTO public.talma_state VALUES ('locker', '1', 26, 1, '2026-01-01 00:10:00+00', NULL, '2027-01-09 03:17:40.843258+00', '{"state":"rented","data":0}', NULL, NULL, NULL, NULL, 4373888086581666464);
-INSERT INTO public.talma_state VALUES ('locker-fee', '1', 27, 1, NULL, NULL, '2027-01-09 03:17:41.075119+00', '{"cents":120}', NULL, NULL, NULL, NULL, 4373888086581666464);
-INSERT INTO public.talma_state VALUES ('locker-tenant', 'ada', 28, 1, NULL, NULL, '2027-01-09 03:17:41.155257+00', '{"name":" ada "}', NULL, NULL, NULL, NULL, 4373888086581666464);
-INSERT INTO public.talma_state VALUES ('locker-tenant', 'bob', 29, 1, NULL, NULL, '2027-01-09 03:17:41.836142+00', '{"name":"nobody","visits":0}', NULL, NULL, NULL, NULL, 713796929347488981);
-INSERT INTO public.talma_state VALUES ('vault', 'ada', 30, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-09 03:17:42.43847+00', NULL, NULL, NULL, NULL, NULL, 4513385395223502064);
-INSERT INTO public.talma_state VALUES ('deposit', '1', 34, 2, NULL, NULL, '2027-01-09 03:17:44.476482+00', '{"id":"3410dacc-d552-4d40-aec4-2ad5f619a148","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"96e36723-57c8-33bb-b3f1-e19519875275","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1141780308785530272);
-INSERT INTO public.talma_state VALUES ('deposit-bank', 'ada', 38, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-09 03:17:44.24192+00', NULL, NULL, NULL, NULL, NULL, 1141780308785530272);
-INSERT INTO public.talma_state VALUES ('shipment', 'of ada', 42, 2, NULL, NULL, '2027-01-09 03:17:49.415509+00', '{"id":"e67e8802-9f90-4002-8a5a-4e7dc0656a9a","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"358f1fb2-0508-393b-b49e-2b07d7d1398e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"ada"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"196e8e63-3e52-3f79-a261-5d0c17bffb69":{"actor":"196e8e63-3e52-3f79-a261-5d0c17bffb69","id":"947256ec-4c18-46fb-8c99-5fff3aaf02c2","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('label', '1', 39, 4, NULL, NULL, '2027-01-09 03:17:47.571578+00', '{"id":"dc856f1a-25ec-4f2b-8384-f2c495e1cb24","trace":{},"status":{"phase":"ABANDONED","detail":"it was STUCK: the step \"print\" waits for help: java.io.IOException: no paper; not undone: the step \"print\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"dc856f1a-25ec-4f2b-8384-f2c495e1cb24","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"7d6db58f-aa66-3e4c-b3af-d6c4adbe5d2e","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$static$1(Labels.java:27)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.lambda$static$0(Labels.java:23)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 1767236797707770578);
-INSERT INTO public.talma_state VALUES ('basket', 'ada', 41, 2, NULL, NULL, '2027-01-09 03:17:49.505166+00', '1', NULL, NULL, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'of bob', 44, 2, NULL, NULL, '2027-01-09 03:17:49.986077+00', '{"id":"94c66ff7-61e4-4237-b05c-7ca44d83721f","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"b3d6b019-b494-3184-b97e-be623c3fcff4","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"bob"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd":{"actor":"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd","id":"d86c8234-3897-4a57-94dc-77d324dcd8cd","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('basket', 'bob', 46, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-09 03:17:50.074356+00', NULL, NULL, NULL, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'charged', 47, 6, NULL, NULL, '2027-01-09 03:17:51.320764+00', '{"id":"14ff4e63-27f2-4f1e-a122-941d6ee5fa5b","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as shipment:charged fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"charged fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'legacy', 57, 5, NULL, NULL, '2027-01-09 03:17:54.855776+00', '{"id":"8979ac20-cd91-4b85-99c1-b58396062f76","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"charge\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"a507c24d-04c3-3317-bfc7-213d69fa22ee","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":0,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"BA==","starters":null,"remains":null,"callers":{"first":1,"retried":[]}}', 'WAITING', false, NULL, NULL, 4259148519651343179);
-INSERT INTO public.talma_state VALUES ('shipment', 'charged fork', 48, 4, '2026-01-01 00:01:00+00', NULL, '2027-01-09 03:17:51.320764+00', '{"id":"14ff4e63-27f2-4f1e-a122-941d6ee5fa5b","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug before the first step","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug before the first step","trace":"java.lang.IllegalStateException: a bug before the first step\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:122)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":{"name":"charged","calls":3,"changes":[],"effects":{},"succeeded":["a06dddc2-e406-3196-a031-cb3aebe54177"],"undos":{},"firstUses":{"a06dddc2-e406-3196-a031-cb3aebe54177":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{"a06dddc2-e406-3196-a031-cb3aebe54177":{"type":"-","json":"null"}},"inputs":{},"tied":[1]},"origin":"charged","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'only parcel', 50, 4, NULL, NULL, '2027-01-09 03:17:51.783193+00', '{"id":"3920e1bd-0e39-4b33-91f8-2618bafd77eb","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"319095f5-2d5c-4d3e-aec5-9fa258a6412c":"shipment:first run"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'first run', 49, 11, NULL, NULL, '2027-01-09 03:17:52.29582+00', '{"id":"319095f5-2d5c-4d3e-aec5-9fa258a6412c","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{"647dd151-c958-3ab6-8205-365b06e5e996":"NO"},"successor":"second run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'third run', 52, 4, NULL, NULL, '2027-01-09 03:17:52.886175+00', '{"id":"cdfc7345-e707-4499-a59f-7081b50d9d00","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"255ee7bb-1d7d-3558-b4cf-8771a9cb6215","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"second run","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":["first run"]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('till', 'south', 55, 1, NULL, NULL, '2027-01-09 03:17:53.303419+00', '1', NULL, NULL, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'signalled', 53, 3, NULL, NULL, '2027-01-09 03:17:53.433739+00', '{"id":"9b568c54-bf4d-45a6-a604-86fe11293ec4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"3416b6ab-886b-337a-965b-12d1e8150885","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[{"place":2,"caller":"bcc9b6cc-9416-3b92-822f-83231024c076"}]}}', 'WAITING', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('shipment', 'exchange', 72, 2, '2026-01-01 00:00:01.046051+00', NULL, '2027-01-09 03:17:53.482621+00', '{"id":"1832d52a-cd7f-4385-b439-0d7510d2bcd5","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"convert\", after java.io.IOException: the mail server is down","until":"2026-01-01T00:00:01.046051216Z"},"pending":{"call":{"kind":"STEP","name":"convert","isJoin":false},"key":"dac5f3ae-9237-3ba3-97e5-0d78cb056bf1","until":"2026-01-01T00:00:01.046051216Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the mail server is down","trace":"java.io.IOException: the mail server is down\n\tat dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)\n\tat dev.talma.upgrade.Shipments.convert(Shipments.java:143)\n\tat dev.talma.upgrade.Shipments.lambda$ship$0(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:306)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"convert","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('inspection', 'job', 70, 2, '2026-01-01 00:30:00+00', '2026-01-01 00:10:00+00', '2027-01-09 03:18:19.379369+00', NULL, NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('bank', 'limit', 68, 5, NULL, NULL, '2027-01-09 03:18:16.63126+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":3,"serial":1,"holders":[{"ticket":{"workflow":{"type":"order","name":"holder"},"id":"4119888c-ddf8-3cd3-88a2-bcd2636598ea","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":"2026-01-01T00:05:30Z"}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('desk', 'limit', 69, 3, NULL, NULL, '2027-01-09 03:18:17.638013+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":1,"serial":1,"holders":[{"ticket":{"workflow":{"type":"limited-order","name":"served"},"id":"4aa11c8b-2d11-4ff2-955b-5e317311ad1d","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":null}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('shipment', 'unread', 56, 5, NULL, NULL, '2027-01-09 03:17:53.600675+00', '{"id":"dea5b445-abba-40ec-9e15-8405656428e3","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[3],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'DONE', false, NULL, NULL, 3152206090316210627);
-INSERT INTO public.talma_state VALUES ('parcel', 'p2', 61, 1, NULL, NULL, '2027-01-09 03:17:57.215715+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('projection-log', 'driver', 60, 1, NULL, NULL, '2027-01-09 03:17:57.26005+00', '0', NULL, NULL, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('parcel', 'log', 63, 2, NULL, NULL, '2027-01-09 03:17:57.638505+00', '{"place":"nowhere","notes":["p1 depot","p2 depot"]}', NULL, NULL, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('projection-log', 'of parcel', 62, 3, NULL, NULL, '2027-01-09 03:17:57.911313+00', '2', NULL, NULL, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('closed-job', 'undoing', 64, 12, '2025-12-31 23:00:06.322587+00', NULL, '2027-01-09 03:17:59.080863+00', '{"id":"ed479b7b-2c03-4179-a07c-ae0087b87abe","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"hotel\", after java.io.IOException: the service is down","until":"2025-12-31T23:00:06.322587108Z"},"pending":{"call":{"kind":"UNDO","name":"hotel","isJoin":false},"key":"2316ce86-3986-362b-ac4d-3277c2635d65","until":"2025-12-31T23:00:06.322587108Z","attempts":3,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$book$0(Jobs.java:184)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$addUntied$0(UndoRegistry.java:76)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:89)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:94)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:94)","isFinal":false},"refusals":{},"since":"2025-12-31T23:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('closed-job', 'closed', 65, 3, '2025-12-31 23:00:12+00', NULL, '2027-01-09 03:17:59.257566+00', '{"id":"b8b4c14d-8756-41ef-80b2-429c9dac42c3","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 1083174924535414152);
-INSERT INTO public.talma_state VALUES ('parcel', 'reminded', 75, 2, NULL, NULL, '2027-01-09 03:18:09.239747+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('parcel', 'p1', 67, 5, NULL, NULL, '2027-01-09 03:18:09.275942+00', '{"place":"van","notes":[]}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('parcel', 'p3', 71, 1, NULL, NULL, '2027-01-09 03:18:07.601466+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('parcel', 'counted', 73, 1, '2026-01-01 01:30:00+00', NULL, '2027-01-09 03:18:08.697411+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('parcel', 'told', 74, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'ended', 76, 4, NULL, NULL, '2027-01-09 03:18:09.623751+00', '{"id":"a6af418b-9c16-4b02-913e-3e3012164041","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'asleep', 77, 2, '2026-01-02 00:00:00+00', NULL, '2027-01-09 03:18:09.698734+00', '{"id":"2f108e68-c814-4a4e-ad1a-587d400277a7","trace":{},"status":{"phase":"WAITING","detail":"the sleep \"pause\"","until":"2026-01-02T00:00:00Z"},"pending":{"call":{"kind":"SLEEP","name":"pause","isJoin":false},"key":"0297e040-c26f-3cc2-9bb7-ceff4100065d","until":"2026-01-02T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'receiving', 78, 3, NULL, NULL, '2027-01-09 03:18:09.802232+00', '{"id":"73ec46a6-3197-42c9-8cea-20fcd4a147ce","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"da304137-2056-3b20-a7d1-e75565246fd9","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'paid', 81, 5, NULL, NULL, '2027-01-09 03:18:10.188188+00', '{"id":"5f39159d-fb56-4a98-aeb1-14bedc60b2d7","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"a599689b-ea74-34fb-a851-70800e581c14","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'retrying', 79, 4, '2026-01-01 01:00:00+00', NULL, '2027-01-09 03:18:09.960506+00', '{"id":"29523bdc-f55f-454a-9d25-a7a6a2d7524c","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"part\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"STEP","name":"part","isJoin":false},"key":"4797b5f1-0ee5-3af7-974b-2f148949d306","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$step$0(Jobs.java:221)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Jobs.step(Jobs.java:218)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:151)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('rental', 'overdrawn', 161, 3, NULL, NULL, '2027-01-09 03:18:18.401594+00', '{"id":"5cea92ea-c68c-4de1-9750-7c3c23d96bbf","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"64162f6b-9de1-3613-8930-ecdebcacaa35","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('rental', 'offline', 160, 3, '2026-01-01 00:00:01.075079+00', NULL, '2027-01-09 03:18:18.119773+00', '{"id":"80bd979a-080d-4b5d-a8bd-793c192a8ebd","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"card\", after java.io.IOException: the bank is down","until":"2026-01-01T00:00:01.075079870Z"},"pending":{"call":{"kind":"STEP","name":"card","isJoin":false},"key":"2ab6e58c-fd7e-3242-b8ec-3f243760e5a9","until":"2026-01-01T00:00:01.075079870Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:110)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'booked', 80, 5, NULL, NULL, '2027-01-09 03:18:10.067569+00', '{"id":"751a83bd-dadc-4198-ad03-21505c0cb4c8","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"ef407d98-d387-3a57-bbec-acb5d1ec88e1","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('rental', 'docked', 179, 3, NULL, NULL, '2027-01-09 03:18:18.156664+00', '{"id":"caeb70b4-fc59-4c74-b90e-74b9bde7cdf5","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"e96b7571-c072-3a42-8b94-bb677931a5fa","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'parent/child', 84, 3, NULL, NULL, '2027-01-09 03:18:10.331727+00', '{"id":"793ded33-5b24-470f-b783-edd8171d1da4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"64c6c8e9-fe35-3330-a699-2a1dbf6065b7","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"54e148dd-d713-4b94-a81f-4084337b17c6 job:parent/child"},{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"11465fe0-7dfe-3ee7-8a8a-c30f11797d7e"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{"54e148dd-d713-4b94-a81f-4084337b17c6":"job:parent"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('rental', 'tandem', 163, 3, '2026-01-01 01:00:00+00', NULL, '2027-01-09 03:18:18.850575+00', '{"id":"e47ffe17-e6f1-46e8-b9ae-3432072de334","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"front and rear\"","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"front and rear","isJoin":true},"key":"1b94cc5b-3833-3ae1-b20f-4182bef18860","until":"2026-01-01T01:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"1b94cc5b-3833-3ae1-b20f-4182bef18860","since":"2026-01-01T00:00:00Z","entries":5,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('station', 'city', 174, 1, NULL, NULL, '2027-01-09 03:18:19.712454+00', '3', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'late-parent/child', 86, 5, NULL, NULL, '2027-01-09 03:18:10.491761+00', '{"id":"0a3aac06-2644-44e8-886b-4279fb06036f","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('basket', 'eve', 177, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:19.983422+00', '1', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'late-parent', 85, 5, NULL, NULL, '2027-01-09 03:18:10.568512+00', '{"id":"d1b0e4b5-4959-4782-af8b-eb4b5c119461","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"31078eb5-cdba-3424-9cae-627d2283f830","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'ordered', 88, 2, NULL, NULL, '2027-01-09 03:18:10.5733+00', '{"id":"2ba0fe5b-fa95-4faf-9ab2-d50389064e84","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"5741766a-6519-3ed9-b1ca-7cae9cc2ddd2","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"client","name":"grace"},"before":"{\"type\":\"Ended\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"d7436d2d-f88d-3937-8196-cee63fbc7fe1":{"actor":"d7436d2d-f88d-3937-8196-cee63fbc7fe1","id":"deba9407-cf2b-4b10-b769-dc7403c81457","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('basket', 'ivy', 184, 1, NULL, NULL, '2027-01-09 03:18:20.310477+00', '0', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('till', 'east', 188, 1, NULL, NULL, '2027-01-09 03:18:20.377913+00', '0', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('shipment', 'of eve', 189, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('basket', 'dan', 183, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:20.485157+00', '0', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'changed', 89, 3, NULL, NULL, '2027-01-09 03:18:10.629869+00', '{"id":"bd80b995-3934-47bc-ac81-0fb4af6e177f","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"1fc133e1-b004-396e-9fb1-5fb895cb8a99","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'unchanged', 90, 2, NULL, NULL, '2027-01-09 03:18:10.664974+00', '{"id":"14b74339-607c-4698-af9f-d18fb4a816db","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"f67651d1-bf37-393a-afc1-a666b1058d66","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('client', 'grace', 87, 2, NULL, NULL, '2027-01-09 03:18:10.666973+00', '{"all":[]}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('station', 'office', 170, 1, NULL, NULL, '2027-01-09 03:18:19.565647+00', '0', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'stuck', 91, 2, '2026-01-01 00:01:00+00', NULL, '2027-01-09 03:18:10.876661+00', '{"id":"fb6a352e-4995-4b2c-a0de-e2478106d365","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug","trace":"java.lang.IllegalStateException: a bug\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:175)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:55)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:55)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:73)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:30)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:23)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'crashed', 92, 3, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:11.010593+00', '{"id":"12eb270d-a3e1-4ab2-9027-69a502ddaa41","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('station', 'north', 168, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:19.828224+00', '0', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('rental', 'unused', 180, 2, NULL, NULL, '2027-01-09 03:18:18.770873+00', '{"id":"797bc363-f246-458a-af6c-accfc38b5e97","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"7298f6e7-0d38-3d0a-a238-8b1990705161","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'carol', 207, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:21.73152+00', '{"entries":["gift"],"balance":-7,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('guest', 'gus', 195, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-09 03:18:20.86742+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('guest', 'gil', 196, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-09 03:18:21.087468+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'erin', 199, 1, '2026-01-01 01:00:00+00', NULL, '2027-01-09 03:18:21.140856+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'ada', 190, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:21.566588+00', '{"entries":["first","second","transfer 1","transfer 2","transfer 3"],"balance":114,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'bob', 206, 1, NULL, NULL, '2027-01-09 03:18:20.601698+00', '{"entries":["opening"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('job', 'paying', 212, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:11.071051+00', '{"id":"81c435a2-721b-4792-ae1f-cfcb18f19dd0","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'paying/till', 94, 2, NULL, NULL, '2027-01-09 03:18:11.102131+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'Zoë O''Neill/"東京" 🙂', 193, 1, NULL, NULL, '2027-01-09 03:18:20.673526+00', '{"entries":[],"balance":0,"profile":{"note":"two\nlines \\ Zoë O''Neill/\"東京\" 🙂","level":"GOLD","since":"2020-02-29T12:00:00.123456789Z","number":9223372036854775807,"limits":{"day":100.50},"partner":"wallet:ada"}}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('limited-job', 'admitted', 96, 4, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:11.509569+00', '{"id":"06edc396-d1d4-498c-9e3f-7b377f72d1cf","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'finn', 201, 1, '2026-01-01 02:00:00+00', NULL, '2027-01-09 03:18:21.1818+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('limited-job', 'queued', 100, 1, NULL, NULL, '2027-01-09 03:18:11.560679+00', '{"id":"e476eb83-6252-4788-a6c4-2b6d4651de3d","trace":{},"status":{"phase":"RUNNING","detail":"queued by withMaxRunning","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'origin', 117, 5, NULL, NULL, '2027-01-09 03:18:14.439836+00', '{"id":"ec0feeeb-e779-416a-b665-0da2cf3da62d","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as order:fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"ec0feeeb-e779-416a-b665-0da2cf3da62d","calls":[{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"2ff32516-616e-3fa6-9a58-769649b16b23","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'offered', 105, 3, '2026-01-04 00:00:00+00', NULL, '2027-01-09 03:18:12.468708+00', '{"id":"2ab60ab0-c005-4159-a440-391e44da029c","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"Approved or offer\"","until":"2026-01-04T00:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"Approved or offer","isJoin":true},"key":"8491e2e4-2e34-3eb9-be1d-91408ef5e93a","until":"2026-01-04T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"8491e2e4-2e34-3eb9-be1d-91408ef5e93a","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('wallet', 'dave', 208, 1, NULL, NULL, '2027-01-09 03:18:21.76979+00', '{"entries":["gift"],"balance":7,"profile":null}', NULL, NULL, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'family', 107, 4, NULL, NULL, '2027-01-09 03:18:12.806083+00', '{"id":"0da74416-212a-42dc-963d-2b62c146fac3","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"order:family/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"order:family/child","isJoin":true},"key":"678af0b9-1142-3bcb-847b-309c01a9de34","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"678af0b9-1142-3bcb-847b-309c01a9de34","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":"0da74416-212a-42dc-963d-2b62c146fac3 order:family/child"}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"order:family/child","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'helpless', 113, 3, NULL, NULL, '2027-01-09 03:18:13.127584+00', '{"id":"1017528f-ecdf-4074-8db4-4c68fb0cc45d","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"8a692303-8669-30bc-b8ae-e78e69124983","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:54)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'parallel', 102, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-09 03:18:12.260306+00', '{"id":"bbb4151c-8bcd-49fc-97f8-4d8b0c2a774a","trace":{},"status":{"phase":"RUNNING","detail":"the step \"risk\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"stock and risk and tax","isJoin":true},"key":"216997d0-2c8a-3276-bcd1-ba555f917f1a","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"216997d0-2c8a-3276-bcd1-ba555f917f1a","since":"2026-01-01T00:00:00Z","entries":8,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":{"phase":"WAITING","detail":"the wait for \"stock and risk and tax\"","until":null},"branches":{"30ac4861-1990-30f3-b05d-478124c7da59":{"pending":{"call":{"kind":"STEP","name":"tax","isJoin":false},"key":"30ac4861-1990-30f3-b05d-478124c7da59","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$async$0(Orders.java:117)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:382)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:690)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:382)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:304)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$1(WorkflowFacade.java:361)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$0(WorkflowFacade.java:356)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$1(ParallelCode.java:41)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$0(ParallelCode.java:30)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"next":"BEGUN","pause":{"phase":"WAITING","detail":"the next attempt of the step \"tax\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"finishing":null,"wanted":null,"numbers":null,"wholeFailure":null}},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Dg==","starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'family/child', 110, 4, NULL, NULL, '2027-01-09 03:18:12.768059+00', '{"id":"8aeec182-e44e-4f88-a266-ae84121e5665","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"12ea5836-6541-3540-ab24-d4218d66af8f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"order","name":"family"},"key":"0da74416-212a-42dc-963d-2b62c146fac3 order:family/child"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":{"parents":{"0da74416-212a-42dc-963d-2b62c146fac3":"order:family"},"holders":{"0da74416-212a-42dc-963d-2b62c146fac3":"order:family"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'fork', 123, 5, NULL, NULL, '2027-01-09 03:18:14.411409+00', '{"id":"ec0feeeb-e779-416a-b665-0da2cf3da62d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"d77c47e7-7e67-3d7d-99e7-83c8b3d8929e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":1,"call":{"kind":"STEP","name":"ship","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"origin","calls":2,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"2ff32516-616e-3fa6-9a58-769649b16b23":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[1]},"origin":"origin","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4036108085545063813);
-INSERT INTO public.talma_state VALUES ('order', 'declined', 119, 4, NULL, NULL, '2027-01-09 03:18:13.871602+00', '{"id":"8e836c70-3543-4532-8f03-82dbe4c6168c","trace":{},"status":{"phase":"FAILED","detail":"The step \"ship\" has failed: no such address","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 4036108085545063813);
+INSERT INTO public.talma_state VALUES ('shelf', 'north', 1, 2, NULL, NULL, '2027-01-10 02:30:27.0333+00', '6', NULL, NULL, true, 1, 954851922779041530);
+INSERT INTO public.talma_state VALUES ('restock', 'begun', 2, 2, '2026-01-31 00:00:00+00', NULL, '2027-01-10 02:30:27.163491+00', '{"id":"e57f2491-7407-4105-a16f-06bfaf6a6ed9","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approval\"","until":"2026-01-31T00:00:00Z"},"pending":{"call":{"kind":"RECEIVE","name":"Approval","isJoin":false},"key":"f760099b-73df-3f83-b5c7-63eb40696b37","until":"2026-01-31T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 954851922779041530);
+INSERT INTO public.talma_state VALUES ('hotel', 'open', 4, 5, NULL, NULL, '2027-01-10 02:30:28.578237+00', '{"id":"140abf7a-a8ac-4f57-88d6-75ba1860093b","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Oslo\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"9e823559-4c7e-4641-91cc-f98df696cf19":"trip:open"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 1649727430911713047);
+INSERT INTO public.talma_state VALUES ('trip', 'open', 3, 7, NULL, NULL, '2027-01-10 02:30:28.609178+00', '{"id":"9e823559-4c7e-4641-91cc-f98df696cf19","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"52414890-3e92-39bd-bea0-f96340f637d5","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"hotel:open","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1649727430911713047);
+INSERT INTO public.talma_state VALUES ('trip', 'called-off', 5, 9, NULL, NULL, '2027-01-10 02:30:29.045512+00', '{"id":"8d0a91db-2022-4aa0-b7df-5b43cd0ddd33","trace":{},"status":{"phase":"CANCELLED","detail":"Cancelled at the wait for the message \"Go\"","until":null},"pending":null,"isCancelled":true,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'CANCELLED', false, NULL, NULL, 1649727430911713047);
+INSERT INTO public.talma_state VALUES ('wishes', 'ada', 22, 1, NULL, NULL, '2027-01-10 02:30:33.019685+00', '{"items":["tea","tea"]}', NULL, NULL, NULL, NULL, 3021105808110119516);
+INSERT INTO public.talma_state VALUES ('vault', 'max', 35, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('vault', 'zoe', 36, 2, NULL, NULL, '2027-01-10 02:30:35.272955+00', '2', NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('vault', 'kim', 37, 3, '2026-01-01 00:00:10+00', '2026-01-01 00:10:00+00', '2027-01-10 02:30:35.461263+00', NULL, NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('hotel', 'called-off', 6, 4, NULL, NULL, '2027-01-10 02:30:28.803947+00', '{"id":"b0a9ae1b-ca55-44d9-a0f3-dd4d50e9b2e5","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Rome\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"8d0a91db-2022-4aa0-b7df-5b43cd0ddd33":"trip:called-off"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 1649727430911713047);
+INSERT INTO public.talma_state VALUES ('invoice', 'open', 8, 4, NULL, NULL, '2027-01-10 02:30:30.045521+00', '{"id":"b115643a-7b60-4621-bd48-e417d9a6e78d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"ce4dc243-a2ce-3d29-bca4-e43dfe075854","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('payout', 'late', 7, 3, '2026-01-01 02:00:00+00', NULL, '2027-01-10 02:30:29.17857+00', '{"id":"acc7f308-df3d-4d68-8975-7c564a4bb6ce","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"transfer\", after java.io.IOException: the bank is down","until":"2026-01-01T02:00:00Z"},"pending":{"call":{"kind":"STEP","name":"transfer","isJoin":false},"key":"f53b498a-d965-3130-a9e5-70883149f9cf","until":"2026-01-01T02:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Trips.transfer(Trips.java:80)\n\tat dev.talma.upgrade.Trips.lambda$new$5(Trips.java:63)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Trips.lambda$new$4(Trips.java:60)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"transfer","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1649727430911713047);
+INSERT INTO public.talma_state VALUES ('invoice', 'helpless', 10, 3, NULL, NULL, '2027-01-10 02:30:30.294398+00', '{"id":"089f0469-e37d-4564-b5f8-67bb7efe7919","trace":{},"status":{"phase":"STUCK","detail":"the step \"book\" waits for help: java.io.IOException: the service is down; with WorkflowType.withKeepTrying, Talma retries such a step by itself","until":null},"pending":{"call":{"kind":"STEP","name":"book","isJoin":false},"key":"74c0fe86-3e1c-3561-b1b1-1e9e6a4cf1c0","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('invoice', 'fallback', 9, 4, NULL, NULL, '2027-01-10 02:30:30.205136+00', '{"id":"988bfdee-4ecd-4ac7-9ec8-b13faaa20238","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"card\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"63833fd2-1724-3a17-b64b-63c7d4b1fa46","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('invoice', 'rejected', 11, 6, NULL, NULL, '2027-01-10 02:30:30.880041+00', '{"id":"38581886-d01e-4cdc-a91f-e7899b8e3d1a","trace":{},"status":{"phase":"FAILED","detail":"The step \"book\" has failed: no such account","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":"successor","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2025-12-31T23:59:55Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('invoice', 'successor', 12, 5, NULL, NULL, '2027-01-10 02:30:30.931362+00', '{"id":"60818db0-c44d-485f-af02-ac8698781dfe","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"dd35010c-49d0-3bf5-bac2-15dc227d5af0","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"rejected","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('export', 'halted', 13, 3, '2026-01-01 00:00:55+00', NULL, '2027-01-10 02:30:31.040808+00', '{"id":"0b17938a-c0c7-4084-be2b-576ad419ecd2","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"04443063-93e2-31a7-8d06-b6c53d1924f9","until":null,"attempts":0,"failure":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":{"key":"04443063-93e2-31a7-8d06-b6c53d1924f9","starts":["85b26ead8250ddbd"]},"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('export', 'slow', 14, 3, '2026-01-01 00:00:06+00', NULL, '2027-01-10 02:30:31.117903+00', '{"id":"8073a59d-2429-4ccf-a9ac-d4e93c6ba92e","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"1c68674f-7986-3f54-8df3-0d88f28dff8a","until":"2025-12-31T23:59:56Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:101)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('export', 'queued', 15, 4, '2026-01-01 00:00:57+00', NULL, '2027-01-10 02:30:31.245667+00', '{"id":"45d18cd2-9166-4d2e-bd31-cd245fc2b532","trace":{},"status":{"phase":"WAITING","detail":"a retry lane for the next attempt of the step \"upload\", after java.io.IOException: the service is down","until":"2026-01-01T00:00:57Z"},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"67febede-bd05-365e-8870-f6c38bd89298","until":"2025-12-31T23:59:57Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:56Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2016860421102250376);
+INSERT INTO public.talma_state VALUES ('booking', 'hanging', 16, 5, '2026-01-01 00:00:01.082466+00', NULL, '2027-01-10 02:30:32.110734+00', '{"id":"04c88cca-455f-4b6f-bb6a-a59269b12be8","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S","until":"2026-01-01T00:00:01.082466332Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"9ac55ce6-6132-33ef-acab-5fc539907c03","until":"2026-01-01T00:00:01.082466332Z","attempts":1,"failure":{"exception":"java.util.concurrent.TimeoutException","message":"The attempt has taken longer than PT2S","trace":"java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S\n\tat dev.talma.workflow.internal.run.AttemptExecutor.late(AttemptExecutor.java:481)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.giveUp(AttemptExecutor.java:468)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$2(AttemptExecutor.java:282)\n\tat dev.talma.testkit.VirtualTime.runUntil(VirtualTime.java:462)\n\tat dev.talma.testkit.VirtualTime.move(VirtualTime.java:431)\n\tat dev.talma.testkit.VirtualTime.advance(VirtualTime.java:257)\n\tat dev.talma.upgrade.Bookings.write(Bookings.java:94)\n\tat dev.talma.upgrade.ReleasedDataWriter.write(ReleasedDataWriter.java:97)\n\tat dev.talma.upgrade.ReleasedDataWriter.writeInto(ReleasedDataWriter.java:70)\n\tat dev.talma.upgrade.ReleasedDataWriter.main(ReleasedDataWriter.java:47)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:58Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 126603912064358516);
+INSERT INTO public.talma_state VALUES ('vault', 'joe', 34, 1, NULL, NULL, '2027-01-10 02:30:35.19199+00', '1', NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('booking', 'unreleased', 19, 4, NULL, NULL, '2027-01-10 02:30:32.429691+00', '{"id":"5600b7f3-1e74-4bbd-a707-7a8bd609c4f8","trace":{},"status":{"phase":"FAILED","detail":"The step \"seat\" has failed: java.io.IOException: the answer is lost","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":"these steps have failed or were cancelled, and the undo that their undoneBy names has not run: the step \"seat\"","legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 126603912064358516);
+INSERT INTO public.talma_state VALUES ('booking', 'late', 17, 3, '2026-01-01 00:10:00+00', NULL, '2027-01-10 02:30:32.215604+00', '{"id":"9a23489a-d7ef-4bd2-a3a1-5b331748bf49","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after dev.talma.workflow.NothingToUndoException: no such payment","until":"2026-01-01T00:10:00Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"3bc910f4-71f6-3854-9278-49fab26ae84a","until":"2026-01-01T00:10:00Z","attempts":0,"failure":{"exception":"dev.talma.workflow.NothingToUndoException","message":"no such payment","trace":"dev.talma.workflow.NothingToUndoException: no such payment\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:75)\n\tat dev.talma.upgrade.Bookings.lambda$book$1(Bookings.java:54)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$undoOf$0(WorkflowFacade.java:292)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$registerUndo$0(WorkflowFacade.java:276)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 126603912064358516);
+INSERT INTO public.talma_state VALUES ('booking', 'offline', 18, 4, '2026-01-01 00:01:08.83+00', NULL, '2027-01-10 02:30:32.319926+00', '{"id":"9cf0c505-a04e-41e6-8aa5-e0f816227416","trace":{},"status":{"phase":"STUCK","detail":"the step \"ticket\" keeps failing: java.io.IOException: the printer is down","until":"2026-01-01T00:01:08.830Z"},"pending":{"call":{"kind":"STEP","name":"ticket","isJoin":false},"key":"2ed4d250-c2c6-36d1-9742-3567968facc8","until":"2026-01-01T00:01:08.830Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the printer is down","trace":"java.io.IOException: the printer is down\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:77)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 126603912064358516);
+INSERT INTO public.talma_state VALUES ('booking', 'paid', 20, 4, NULL, NULL, '2027-01-10 02:30:32.551223+00', '{"id":"dffb9542-349a-4e42-8c6b-45127a5c6847","trace":{},"status":{"phase":"FAILED","detail":"no ticket","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 126603912064358516);
+INSERT INTO public.talma_state VALUES ('till', 'north', 25, 2, NULL, NULL, '2027-01-10 02:30:33.09897+00', '5', NULL, NULL, NULL, NULL, 2880375001242584815);
+INSERT INTO public.talma_state VALUES ('seat', '12a', 21, 1, '2026-01-01 00:10:00+00', NULL, '2027-01-10 02:30:32.925575+00', '{"state":"held","data":0}', NULL, NULL, NULL, NULL, 3021105808110119516);
+INSERT INTO public.talma_state VALUES ('locker', '1', 26, 1, '2026-01-01 00:05:00+00', NULL, '2027-01-10 02:30:34.074262+00', '{"state":"rented","data":0}', NULL, NULL, NULL, NULL, 1586616218477912311);
+INSERT INTO public.talma_state VALUES ('locker-fee', '1', 27, 1, NULL, NULL, '2027-01-10 02:30:34.131476+00', '{"cents":120}', NULL, NULL, NULL, NULL, 1586616218477912311);
+INSERT INTO public.talma_state VALUES ('locker-tenant', 'ada', 28, 1, NULL, NULL, '2027-01-10 02:30:34.15588+00', '{"name":" ada "}', NULL, NULL, NULL, NULL, 1586616218477912311);
+INSERT INTO public.talma_state VALUES ('locker-tenant', 'bob', 29, 1, NULL, NULL, '2027-01-10 02:30:34.54624+00', '{"name":"nobody","visits":0}', NULL, NULL, NULL, NULL, 3612715176417412614);
+INSERT INTO public.talma_state VALUES ('vault', 'ada', 30, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 02:30:34.948248+00', NULL, NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('vault', 'bob', 31, 1, NULL, NULL, '2027-01-10 02:30:35.028048+00', '1', NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('vault', 'eve', 32, 2, NULL, NULL, '2027-01-10 02:30:35.127931+00', '2', NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('vault', 'lea', 33, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 963555324630582826);
+INSERT INTO public.talma_state VALUES ('label', 'reprint', 45, 4, NULL, NULL, '2027-01-10 02:30:37.210013+00', '{"id":"a96d9b2c-0536-4f54-a8fe-603aa957fbf4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"d0a4f485-678c-395d-946b-d300dbeb5eae","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"2","calls":1,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"ddc36396-c849-324f-9610-3795864326b7":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[]},"origin":"2","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4470501882676663738);
+INSERT INTO public.talma_state VALUES ('deposit', '1', 38, 5, NULL, NULL, '2027-01-10 02:30:36.267751+00', '{"id":"98e730ed-7237-416d-bc9e-99fb689ce659","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"9b827e53-d961-3ae0-9902-b03a5fc783f5","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2841133489854959097);
+INSERT INTO public.talma_state VALUES ('deposit-bank', 'ada', 42, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 02:30:36.164894+00', NULL, NULL, NULL, NULL, NULL, 2841133489854959097);
+INSERT INTO public.talma_state VALUES ('label', '1', 43, 4, NULL, NULL, '2027-01-10 02:30:36.986264+00', '{"id":"b42ca4d1-4c7c-4c31-b21c-ae09a85ab528","trace":{},"status":{"phase":"ABANDONED","detail":"it was STUCK: the step \"print\" waits for help: java.io.IOException: no paper; not undone: the step \"print\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"b42ca4d1-4c7c-4c31-b21c-ae09a85ab528","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"6429744d-7374-3259-98f9-020d32da7437","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 4470501882676663738);
+INSERT INTO public.talma_state VALUES ('label', '2', 44, 6, NULL, NULL, '2027-01-10 02:30:37.201528+00', '{"id":"a96d9b2c-0536-4f54-a8fe-603aa957fbf4","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as label:reprint","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"reprint","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"a96d9b2c-0536-4f54-a8fe-603aa957fbf4","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"ddc36396-c849-324f-9610-3795864326b7","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 4470501882676663738);
+INSERT INTO public.talma_state VALUES ('shipment', 'second run', 75, 6, NULL, NULL, '2027-01-10 02:30:42.805524+00', '{"id":"2578995e-185b-4950-9a2d-11b61799613a","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"first run","fork":null,"restart":null,"undone":{},"successor":"third run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('insurer', 'north', 47, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('insurer', 'south', 48, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('terminal', '1', 54, 4, NULL, NULL, '2027-01-10 02:30:38.748368+00', '0', NULL, NULL, NULL, NULL, 65105410873441565);
+INSERT INTO public.talma_state VALUES ('claim', 'erased', 51, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 02:30:38.115795+00', NULL, NULL, NULL, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('claim', 'calls', 46, 6, NULL, NULL, '2027-01-10 02:30:38.023728+00', '{"id":"2fced21f-c004-4e76-9dbd-127b911aa815","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"588896d3-4299-3149-83c8-937150e11e4e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('insurer', 'east', 53, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 02:30:38.287491+00', NULL, NULL, NULL, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('claim', 'rejected', 52, 3, '2026-01-01 00:00:01.194201+00', NULL, '2027-01-10 02:30:38.316975+00', '{"id":"6cf4b99d-0e6a-458a-83ac-561e62999f44","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"review\", after java.lang.IllegalArgumentException: not covered","until":"2026-01-01T00:00:01.194201852Z"},"pending":{"call":{"kind":"STEP","name":"review","isJoin":false},"key":"5694fb6f-21a3-39a2-82ff-8f0485cf2b8d","until":"2026-01-01T00:00:01.194201852Z","attempts":1,"failure":{"exception":"java.lang.IllegalArgumentException","message":"not covered","trace":"java.lang.IllegalArgumentException: not covered\n\tat dev.talma.upgrade.Claims.handle(Claims.java:54)\n\tat dev.talma.StatefulHandler.handle(StatefulHandler.java:42)\n\tat dev.talma.internal.HandlerCell.handle(HandlerCell.java:451)\n\tat dev.talma.internal.HandlerCell.handleNext(HandlerCell.java:416)\n\tat dev.talma.internal.HandlerCell.run(HandlerCell.java:319)\n\tat dev.talma.internal.HandlerCell.activate(HandlerCell.java:226)\n\tat dev.talma.internal.dispatch.Worker.execute(Worker.java:198)\n\tat dev.talma.internal.dispatch.Worker.work(Worker.java:178)\n\tat dev.talma.internal.dispatch.Worker.run(Worker.java:126)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{"d6bab129-124c-3aa4-a743-819c0887d47b":1},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"review","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3168628160137316371);
+INSERT INTO public.talma_state VALUES ('pantry', 'ada', 55, 1, NULL, NULL, '2027-01-10 02:30:39.093398+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 319530351415331260);
+INSERT INTO public.talma_state VALUES ('cellar', 'ada', 56, 1, NULL, NULL, '2027-01-10 02:30:39.162156+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 319530351415331260);
+INSERT INTO public.talma_state VALUES ('shipment', 'of ada', 66, 2, NULL, NULL, '2027-01-10 02:30:41.895946+00', '{"id":"01831a0c-2239-4637-9ed6-27f76c8596cd","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"e3fb18e0-825b-3c99-961c-f4eec437fd6a","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"ada"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"196e8e63-3e52-3f79-a261-5d0c17bffb69":{"actor":"196e8e63-3e52-3f79-a261-5d0c17bffb69","id":"428cab2f-6eba-43a7-8a2b-092b9742788b","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('purse-computed', 'ada', 57, 1, NULL, NULL, '2027-01-10 02:30:39.821681+00', '{"cents":700,"euros":7,"uses":1}', NULL, NULL, NULL, NULL, 731850535531284509);
+INSERT INTO public.talma_state VALUES ('purse-renamed', 'ada', 58, 1, NULL, NULL, '2027-01-10 02:30:39.872593+00', '{"cents":0,"uses":1}', NULL, NULL, NULL, NULL, 731850535531284509);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'ada', 59, 1, NULL, NULL, '2027-01-10 02:30:39.916649+00', '{"cents":0,"fax":"555","uses":1}', NULL, NULL, NULL, NULL, 731850535531284509);
+INSERT INTO public.talma_state VALUES ('purse-hidden', 'ada', 60, 1, NULL, NULL, '2027-01-10 02:30:39.974467+00', '{"pin":4711,"uses":1}', NULL, NULL, NULL, NULL, 731850535531284509);
+INSERT INTO public.talma_state VALUES ('purse-renamed', 'bob', 61, 1, NULL, NULL, '2027-01-10 02:30:40.338666+00', '{"balance":700,"uses":1}', NULL, NULL, NULL, NULL, 564371302474613916);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'bob', 62, 1, NULL, NULL, '2027-01-10 02:30:40.396226+00', '{"cents":0,"uses":1}', NULL, NULL, NULL, NULL, 564371302474613916);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'eve', 63, 1, NULL, NULL, '2027-01-10 02:30:40.837988+00', '{"cents":0,"mail":"eve@example.com","uses":1}', NULL, NULL, NULL, NULL, 3981962389040856270);
+INSERT INTO public.talma_state VALUES ('basket', 'ada', 65, 2, NULL, NULL, '2027-01-10 02:30:41.995025+00', '1', NULL, NULL, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('basket', 'bob', 70, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 02:30:42.119121+00', NULL, NULL, NULL, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'legacy', 81, 5, NULL, NULL, '2027-01-10 02:30:43.858743+00', '{"id":"748d10a8-09aa-4463-83ed-c927dd0c0f5c","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"charge\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"54914a56-90ee-334c-aa2c-a9e0aae89c4f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":0,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"BA==","starters":null,"remains":null,"callers":{"first":1,"retried":[]}}', 'WAITING', false, NULL, NULL, 4423805109976271569);
+INSERT INTO public.talma_state VALUES ('shipment', 'of bob', 68, 2, NULL, NULL, '2027-01-10 02:30:42.024926+00', '{"id":"f131942c-cab3-4d03-b74b-3ad3c936d6e3","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"fe779481-26f3-320a-b493-7ea4eddb62ad","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"bob"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd":{"actor":"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd","id":"5c5b574c-5358-4dab-90e8-97483d8c8cbf","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'charged', 71, 6, NULL, NULL, '2027-01-10 02:30:42.305389+00', '{"id":"00e98263-52e9-485d-adb3-43885e5d77d1","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as shipment:charged fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"charged fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'charged fork', 72, 4, '2026-01-01 00:01:00+00', NULL, '2027-01-10 02:30:42.314048+00', '{"id":"00e98263-52e9-485d-adb3-43885e5d77d1","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug before the first step","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug before the first step","trace":"java.lang.IllegalStateException: a bug before the first step\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:122)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":{"name":"charged","calls":3,"changes":[],"effects":{},"succeeded":["17c03375-65b0-3b7e-9155-52ab07b823e1"],"undos":{},"firstUses":{"17c03375-65b0-3b7e-9155-52ab07b823e1":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{"17c03375-65b0-3b7e-9155-52ab07b823e1":{"type":"-","json":"null"}},"inputs":{},"tied":[1]},"origin":"charged","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('parcel', 'log', 87, 2, NULL, NULL, '2027-01-10 02:30:45.030159+00', '{"place":"nowhere","notes":["p1 depot","p2 depot"]}', NULL, NULL, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('shipment', 'only parcel', 74, 4, NULL, NULL, '2027-01-10 02:30:42.509328+00', '{"id":"b528df2e-41f6-41de-8e6c-bbe75265314f","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"2abe4363-3d16-4d0b-844c-fe1cdc8f6b14":"shipment:first run"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'first run', 73, 9, NULL, NULL, '2027-01-10 02:30:42.658513+00', '{"id":"2abe4363-3d16-4d0b-844c-fe1cdc8f6b14","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{"1824febc-7346-3112-85e6-1d6d4292dab1":"NO"},"successor":"second run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'third run', 76, 5, NULL, NULL, '2027-01-10 02:30:42.801404+00', '{"id":"6db20abb-d4f2-4d1d-a829-c8eb1a9128b4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"70cf15e4-9ee2-3a44-a656-eb471234cb55","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"second run","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":["first run"]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('till', 'south', 79, 1, NULL, NULL, '2027-01-10 02:30:42.927805+00', '1', NULL, NULL, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'signalled', 77, 3, NULL, NULL, '2027-01-10 02:30:42.969045+00', '{"id":"3578f745-8986-447f-96fc-edbcb19ebaa4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"fc0e6ef7-b760-33a3-9002-1d005f3f9116","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[{"place":2,"caller":"aa7d2156-67d7-3317-b929-4687ce0020b3"}]}}', 'WAITING', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('shipment', 'unread', 80, 6, NULL, NULL, '2027-01-10 02:30:43.076543+00', '{"id":"2f43ac43-5433-476c-867a-61e94a816ade","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[2],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[]}}', 'DONE', false, NULL, NULL, 1194219891301393201);
+INSERT INTO public.talma_state VALUES ('parcel', 'p2', 85, 1, NULL, NULL, '2027-01-10 02:30:44.641781+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('projection-log', 'driver', 84, 1, NULL, NULL, '2027-01-10 02:30:44.717574+00', '0', NULL, NULL, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('projection-log', 'of parcel', 86, 3, NULL, NULL, '2027-01-10 02:30:45.131457+00', '2', NULL, NULL, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('wallet', 'paid/till', 107, 1, NULL, NULL, '2027-01-10 02:30:48.841492+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('shipment', 'exchange', 98, 2, '2026-01-01 00:00:00.891771+00', NULL, '2027-01-10 02:30:42.983407+00', '{"id":"c96656d9-9f2c-4b6c-a971-3c77ebe33c8e","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"convert\", after java.io.IOException: the mail server is down","until":"2026-01-01T00:00:00.891771254Z"},"pending":{"call":{"kind":"STEP","name":"convert","isJoin":false},"key":"18e8c48b-db7a-39c9-9283-5d1dd1a7bcee","until":"2026-01-01T00:00:00.891771254Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the mail server is down","trace":"java.io.IOException: the mail server is down\n\tat dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)\n\tat dev.talma.upgrade.Shipments.convert(Shipments.java:143)\n\tat dev.talma.upgrade.Shipments.lambda$ship$0(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:306)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"convert","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('parcel', 'p1', 91, 5, NULL, NULL, '2027-01-10 02:30:48.313405+00', '{"place":"van","notes":[]}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('closed-job', 'undoing', 88, 12, '2025-12-31 23:00:07.720038+00', NULL, '2027-01-10 02:30:45.570222+00', '{"id":"52ae4b9e-0227-4fc9-b862-1c9f3f8f8405","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"hotel\", after java.io.IOException: the service is down","until":"2025-12-31T23:00:07.720038625Z"},"pending":{"call":{"kind":"UNDO","name":"hotel","isJoin":false},"key":"2a3e8a73-23cc-3d94-88ed-8e027a0a2b11","until":"2025-12-31T23:00:07.720038625Z","attempts":3,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$book$0(Jobs.java:184)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$addUntied$0(UndoRegistry.java:76)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:95)","isFinal":false},"refusals":{},"since":"2025-12-31T23:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('closed-job', 'closed', 89, 3, '2025-12-31 23:00:13+00', NULL, '2027-01-10 02:30:45.771808+00', '{"id":"47d4b941-b8a7-4411-aa1b-fb3b3bcacae7","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3870487304359438298);
+INSERT INTO public.talma_state VALUES ('parcel', 'p3', 92, 1, NULL, NULL, '2027-01-10 02:30:47.975602+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('parcel', 'counted', 96, 1, '2026-01-01 01:30:00+00', NULL, '2027-01-10 02:30:48.175767+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'asleep', 102, 2, '2026-01-02 00:00:00+00', NULL, '2027-01-10 02:30:48.545907+00', '{"id":"9b87e064-f21c-40b3-b45e-5bbf70891f0a","trace":{},"status":{"phase":"WAITING","detail":"the sleep \"pause\"","until":"2026-01-02T00:00:00Z"},"pending":{"call":{"kind":"SLEEP","name":"pause","isJoin":false},"key":"a776dc83-b3e2-3d5d-bb5e-1e3847863681","until":"2026-01-02T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('parcel', 'told', 99, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('parcel', 'reminded', 100, 2, NULL, NULL, '2027-01-10 02:30:48.323019+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'receiving', 103, 3, NULL, NULL, '2027-01-10 02:30:48.612053+00', '{"id":"c3ea48a4-4e48-42a2-b3d3-54d6f2caffd4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"aef24a9d-eda0-3cb7-9d3e-54c6794785e0","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('bank', 'limit', 93, 5, NULL, NULL, '2027-01-10 02:30:50.69594+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":3,"serial":1,"holders":[{"ticket":{"workflow":{"type":"order","name":"holder"},"id":"8c871229-17ac-372a-9741-1477396b6c11","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":"2026-01-01T00:05:30Z"}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'ended', 101, 4, NULL, NULL, '2027-01-10 02:30:48.496706+00', '{"id":"e3b33748-797d-40e3-8c43-eed368f1ba36","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('desk', 'limit', 94, 3, NULL, NULL, '2027-01-10 02:30:50.824565+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":1,"serial":1,"holders":[{"ticket":{"workflow":{"type":"limited-order","name":"served"},"id":"d7790cc7-851a-44ce-8856-fb6bb9e38d06","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":null}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('inspection', 'job', 95, 2, '2026-01-01 00:30:00+00', '2026-01-01 00:10:00+00', '2027-01-10 02:30:51.084365+00', NULL, NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'late-parent', 110, 5, NULL, NULL, '2027-01-10 02:30:49.258182+00', '{"id":"7b766fd4-4091-40b3-9543-5bd606158994","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"3e3b8fb0-cf37-3d11-98ec-44ade2f6c680","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'paid', 106, 5, NULL, NULL, '2027-01-10 02:30:48.927644+00', '{"id":"795e1620-222e-4557-9d99-70718a2973bb","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"72296260-530f-3866-a3d1-92d030311476","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'retrying', 104, 4, '2026-01-01 01:00:00+00', NULL, '2027-01-10 02:30:48.678373+00', '{"id":"90c0ab5c-08fa-441e-992e-11569fd389ef","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"part\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"STEP","name":"part","isJoin":false},"key":"46b3cd83-8aab-3dc1-98ed-396e80afdee8","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$step$0(Jobs.java:221)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Jobs.step(Jobs.java:218)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:151)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'booked', 105, 5, NULL, NULL, '2027-01-10 02:30:48.760637+00', '{"id":"3332710a-3670-48e7-9751-1ceba8d095b4","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"8ea61201-daef-38c2-bf32-16226deb1edf","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'late-parent/child', 111, 5, NULL, NULL, '2027-01-10 02:30:49.21787+00', '{"id":"2b392914-d924-4c8d-84b2-d3f1f58ad32d","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'stuck', 116, 2, '2026-01-01 00:01:00+00', NULL, '2027-01-10 02:30:49.474614+00', '{"id":"36fc1cd0-f051-4b42-98eb-431969e80220","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug","trace":"java.lang.IllegalStateException: a bug\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:175)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:75)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'crashed', 117, 3, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:49.522639+00', '{"id":"9c70f362-30ab-4cc3-847f-49a86064bd58","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'parent/child', 109, 4, NULL, NULL, '2027-01-10 02:30:49.027681+00', '{"id":"476029d5-f032-4f56-be6c-e24ec0eb0f14","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"1df006f2-3859-3dc8-b32c-10041f4f6408","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"e8aa0229-159b-435b-9014-d68a2cc47c09 job:parent/child"},{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"49cdd428-c803-3ea2-8abd-cfd09f190ff0"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{"e8aa0229-159b-435b-9014-d68a2cc47c09":"job:parent"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'parent', 108, 4, NULL, NULL, '2027-01-10 02:30:49.12493+00', '{"id":"e8aa0229-159b-435b-9014-d68a2cc47c09","trace":{},"status":{"phase":"WAITING","detail":"the wait for the workflow \"job:parent/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"job:parent/child","isJoin":false},"key":"49cdd428-c803-3ea2-8abd-cfd09f190ff0","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('client', 'grace', 112, 2, NULL, NULL, '2027-01-10 02:30:49.407565+00', '{"all":[]}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'ordered', 113, 2, NULL, NULL, '2027-01-10 02:30:49.312716+00', '{"id":"adf30fa1-5f18-4a86-9b87-8f325275e37a","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"2dab1646-59c5-31ac-90fa-18d5a26d43b4","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"client","name":"grace"},"before":"{\"type\":\"Ended\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"d7436d2d-f88d-3937-8196-cee63fbc7fe1":{"actor":"d7436d2d-f88d-3937-8196-cee63fbc7fe1","id":"cf817012-984f-49b0-aa2f-431d589bd738","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'changed', 114, 3, NULL, NULL, '2027-01-10 02:30:49.371035+00', '{"id":"de5137b4-68ac-40c8-a53f-3fb0257dc407","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"caeae3a4-e439-3bf4-82bd-b8fc0ff5a212","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'unchanged', 115, 2, NULL, NULL, '2027-01-10 02:30:49.403875+00', '{"id":"10ed60a0-7821-450c-b64a-6353863fab18","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"a3b96af6-f08c-3809-b19a-df5db07dace4","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('limited-job', 'admitted', 121, 4, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:49.695624+00', '{"id":"a359fc11-1a4a-40e3-aa9f-f7e15f249559","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'paying/till', 119, 2, NULL, NULL, '2027-01-10 02:30:49.570924+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('limited-order', 'served', 173, 5, NULL, NULL, '2027-01-10 02:30:50.796165+00', '{"id":"d7790cc7-851a-44ce-8856-fb6bb9e38d06","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"13a1f477-0fc5-3293-b617-ed92f9a8c116","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":{"limit":"desk","ticket":"d7790cc7-851a-44ce-8856-fb6bb9e38d06","serial":1},"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'parallel', 127, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:49.861882+00', '{"id":"a8b9e61b-1a3f-4a68-9311-c4a5c0550b3f","trace":{},"status":{"phase":"RUNNING","detail":"the step \"risk\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"stock and risk and tax","isJoin":true},"key":"8c9be3bd-cdaa-34e9-ae2d-357d27f568fc","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"8c9be3bd-cdaa-34e9-ae2d-357d27f568fc","since":"2026-01-01T00:00:00Z","entries":8,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":{"phase":"WAITING","detail":"the wait for \"stock and risk and tax\"","until":null},"branches":{"ba0fe050-8a9a-386b-9846-4bce65725c8a":{"pending":{"call":{"kind":"STEP","name":"tax","isJoin":false},"key":"ba0fe050-8a9a-386b-9846-4bce65725c8a","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$async$0(Orders.java:117)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$1(WorkflowFacade.java:359)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$0(WorkflowFacade.java:354)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$1(ParallelCode.java:43)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$0(ParallelCode.java:32)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"next":"BEGUN","pause":{"phase":"WAITING","detail":"the next attempt of the step \"tax\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"finishing":null,"wanted":null,"numbers":null,"wholeFailure":null}},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Dg==","starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('job', 'paying', 231, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:49.548485+00', '{"id":"1a0b4e68-5789-48e3-a9ad-01ac83f1ee2b","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('limited-job', 'queued', 125, 1, NULL, NULL, '2027-01-10 02:30:49.717306+00', '{"id":"0e685b5c-04ae-4b72-8ffe-c087eb5d1010","trace":{},"status":{"phase":"RUNNING","detail":"queued by withMaxRunning","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'helpless', 139, 3, NULL, NULL, '2027-01-10 02:30:50.102948+00', '{"id":"7d1a2df1-2630-49b6-820d-2216977586df","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"96c2543b-ab12-3d3f-bafd-05a5e167f661","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'family/child', 136, 4, NULL, NULL, '2027-01-10 02:30:50.040982+00', '{"id":"587e7a63-3cc5-410c-8a79-742987e691d6","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"d7511391-c18c-3811-9470-3d2d29a9aa50","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"order","name":"family"},"key":"c73309f4-5817-4b0e-a423-3a7c7732dafd order:family/child"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":{"parents":{"c73309f4-5817-4b0e-a423-3a7c7732dafd":"order:family"},"holders":{"c73309f4-5817-4b0e-a423-3a7c7732dafd":"order:family"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'family', 134, 5, NULL, NULL, '2027-01-10 02:30:50.047513+00', '{"id":"c73309f4-5817-4b0e-a423-3a7c7732dafd","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"order:family/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"order:family/child","isJoin":true},"key":"7505e352-de96-353d-b6ab-c456b3a0e87c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"7505e352-de96-353d-b6ab-c456b3a0e87c","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":"c73309f4-5817-4b0e-a423-3a7c7732dafd order:family/child"}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"order:family/child","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'origin', 141, 5, NULL, NULL, '2027-01-10 02:30:50.346465+00', '{"id":"bb9531c8-2028-4b9b-9923-a0f64f0687cf","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as order:fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"bb9531c8-2028-4b9b-9923-a0f64f0687cf","calls":[{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"700162b2-6b6b-3a9e-9218-4fac77555770","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'fork', 148, 7, NULL, NULL, '2027-01-10 02:30:50.36115+00', '{"id":"bb9531c8-2028-4b9b-9923-a0f64f0687cf","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"a5bd6b58-3782-348f-855e-9ddc8ea473c5","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":1,"call":{"kind":"STEP","name":"ship","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"origin","calls":2,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"700162b2-6b6b-3a9e-9218-4fac77555770":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[1]},"origin":"origin","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'offered', 131, 3, '2026-01-04 00:00:00+00', NULL, '2027-01-10 02:30:49.949231+00', '{"id":"43b368db-d4c7-4b4d-972f-36c1d917fecf","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"Approved or offer\"","until":"2026-01-04T00:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"Approved or offer","isJoin":true},"key":"dad14cfc-ef3a-34c0-886b-b91acce14da6","until":"2026-01-04T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"dad14cfc-ef3a-34c0-886b-b91acce14da6","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'declined', 144, 4, NULL, NULL, '2027-01-10 02:30:50.253965+00', '{"id":"2c0d6bb2-bc75-4ad3-aca8-0a70abeb3b42","trace":{},"status":{"phase":"FAILED","detail":"The step \"ship\" has failed: no such address","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'pivoted', 152, 3, NULL, NULL, '2027-01-10 02:30:50.418091+00', '{"id":"997adb93-3ce2-47f0-87aa-12d999aca910","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"2676a50a-7ea8-3d51-83f7-2dd54a70685e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'holder', 160, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:50.554241+00', '{"id":"fea2c5eb-1c69-4f7b-889f-87ef86f09615","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'pivot-stuck', 155, 3, NULL, NULL, '2027-01-10 02:30:50.451864+00', '{"id":"2eea8ae1-b00d-4364-b384-850c4a3b235a","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"3be7b361-6d49-36da-be79-b0bd4314b019","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'importing', 156, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:50.543041+00', '{"id":"da176c58-b71f-47f0-9dba-403247e1af97","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":{"type":"java.lang.Integer","json":"2"},"checkpoints":{"5e1e0b86-8cb8-3f6d-9b62-45e86c7c95c8":{"type":"java.lang.Integer","json":"2"}},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'waiter-b', 163, 2, NULL, NULL, '2027-01-10 02:30:50.614242+00', '{"id":"80cd3629-1b80-419c-a953-68d346fcb118","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"82fad7ee-8196-307b-bef0-43a2bc4b7002","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('station', 'city', 193, 1, NULL, NULL, '2027-01-10 02:30:51.167794+00', '3', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('till', 'east', 206, 1, NULL, NULL, '2027-01-10 02:30:51.348475+00', '0', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'Zoë O''Neill/"東京" 🙂', 215, 1, NULL, NULL, '2027-01-10 02:30:51.458486+00', '{"entries":[],"balance":0,"profile":{"note":"two\nlines \\ Zoë O''Neill/\"東京\" 🙂","level":"GOLD","since":"2020-02-29T12:00:00.123456789Z","number":9223372036854775807,"limits":{"day":100.50},"partner":"wallet:ada"}}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('guest', 'gus', 216, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 02:30:51.474051+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'carol', 227, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:51.578389+00', '{"entries":["gift"],"balance":-7,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'dave', 228, 1, NULL, NULL, '2027-01-10 02:30:51.589869+00', '{"entries":["gift"],"balance":7,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'waiter-a', 166, 2, NULL, NULL, '2027-01-10 02:30:50.669007+00', '{"id":"a841f389-5784-4eb7-893b-0b08858a6363","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"1e1d3f1c-8269-377c-b30a-909bf1bc17da","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('order', 'urgent', 169, 2, NULL, NULL, '2027-01-10 02:30:50.712583+00', '{"id":"04fd8d79-ff22-41d7-a272-94e797fe3d1b","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"629012c5-f89c-3bf5-9a79-baf34919c5eb","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('limited-order', 'next', 176, 2, NULL, NULL, '2027-01-10 02:30:50.839735+00', '{"id":"adb694bb-8f81-4e66-a520-370655b8fc0b","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"desk\" for the workflow","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"adb694bb-8f81-4e66-a520-370655b8fc0b","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"desk","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('rental', 'offline', 181, 2, '2026-01-01 00:00:00.835152+00', NULL, '2027-01-10 02:30:50.946414+00', '{"id":"3cdf477a-c380-4e4b-98ac-dcd0028cfc56","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"card\", after java.io.IOException: the bank is down","until":"2026-01-01T00:00:00.835152404Z"},"pending":{"call":{"kind":"STEP","name":"card","isJoin":false},"key":"491a0dfa-3887-3645-8dd7-3f96e8266292","until":"2026-01-01T00:00:00.835152404Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:110)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('rental', 'overdrawn', 183, 3, NULL, NULL, '2027-01-10 02:30:50.98431+00', '{"id":"32c804af-73f5-4003-bec7-9d4d67b96bdf","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"9f89f71f-ce43-3c54-ab5e-1f5f704acb26","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('station', 'office', 192, 1, NULL, NULL, '2027-01-10 02:30:51.126263+00', '0', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('rental', 'docked', 195, 3, NULL, NULL, '2027-01-10 02:30:50.899968+00', '{"id":"39e4e231-b448-4298-9800-343b37ba4873","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"035adf25-f44f-378c-ba71-3f226c6d1ca0","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('station', 'north', 190, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:51.192566+00', '0', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('basket', 'eve', 198, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:51.229243+00', '1', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('basket', 'ivy', 204, 1, NULL, NULL, '2027-01-10 02:30:51.315308+00', '0', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('basket', 'dan', 203, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:51.367809+00', '0', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('guest', 'gil', 218, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 02:30:51.492002+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'erin', 220, 1, '2026-01-01 01:00:00+00', NULL, '2027-01-10 02:30:51.501565+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'finn', 221, 1, '2026-01-01 02:00:00+00', NULL, '2027-01-10 02:30:51.514952+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'bob', 224, 1, NULL, NULL, '2027-01-10 02:30:51.424488+00', '{"entries":["opening"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('wallet', 'ada', 210, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 02:30:51.548084+00', '{"entries":["first","second","transfer 1","transfer 2","transfer 3"],"balance":114,"profile":null}', NULL, NULL, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('rental', 'tandem', 185, 3, '2026-01-01 01:00:00+00', NULL, '2027-01-10 02:30:51.022008+00', '{"id":"4e8d9aeb-3865-4b83-ac94-70ab211318da","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"front and rear\"","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"front and rear","isJoin":true},"key":"7f2648e6-65dd-353a-8db4-517094856d1f","until":"2026-01-01T01:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"7f2648e6-65dd-353a-8db4-517094856d1f","since":"2026-01-01T00:00:00Z","entries":5,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
+INSERT INTO public.talma_state VALUES ('rental', 'unused', 199, 2, NULL, NULL, '2027-01-10 02:30:51.013035+00', '{"id":"c3144cdb-3e90-44dd-adab-57c25d32757d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"ac8639cc-b49a-3380-bf6e-4d21e075ac09","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3656898004675339515);
 
 
 --
 -- Data for Name: talma_timer; Type: TABLE DATA; Schema: public; Owner: -
 --
 
+INSERT INTO public.talma_timer VALUES ('restock', 'begun', 'wake', '2026-01-31 00:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('payout', 'late', 'wake', '2026-01-01 02:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('export', 'halted', 'wake', '2026-01-01 00:00:55+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('export', 'queued', 'wake', '2026-01-01 00:00:57+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('booking', 'hanging', 'wake', '2026-01-01 00:00:00.820824+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('booking', 'hanging', 'wake', '2026-01-01 00:00:01.082466+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('booking', 'late', 'wake', '2026-01-01 00:10:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('booking', 'offline', 'wake', '2026-01-01 00:00:34.005+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('booking', 'offline', 'wake', '2026-01-01 00:01:08.83+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:state timeout', '2026-01-01 00:10:00+00', NULL, '[{"timeout of state":"java.lang.String:held","content":"java.lang.String:a+%22late%22+guest"}]');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:timeout Seat.HOLD', '2026-01-01 00:30:00+00', NULL, '[{"timeout":"dev.talma.upgrade.Kiosks$Seat:HOLD","content":"java.time.Duration:PT1M"}]');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:timeout Long 7', '2026-01-01 00:20:00+00', NULL, '[{"timeout":"java.lang.Long:7","message":"PAY"}]');
 INSERT INTO public.talma_timer VALUES ('locker', '1', 'talma:timeout Door 1175077997', '2026-01-01 00:10:00+00', NULL, '[{"timeout":{"name":{"class":"dev.talma.upgrade.Lockers$Door","value":{"number":7}},"content":{"class":"dev.talma.upgrade.Lockers$Notes","value":{"lines":["key",null]}}}}]');
+INSERT INTO public.talma_timer VALUES ('locker', '1', 'talma:state timeout', '2026-01-01 00:05:00+00', NULL, '[{"timeout of state":{"name":{"class":"java.lang.String","value":"rented"},"content":{"class":"dev.talma.upgrade.Lockers$Door","value":{"number":9}}}}]');
+INSERT INTO public.talma_timer VALUES ('claim', 'rejected', 'wake', '2026-01-01 00:00:01.194201+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('shipment', 'charged fork', 'wake', '2026-01-01 00:01:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('shipment', 'exchange', 'wake', '2026-01-01 00:00:01.046051+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('closed-job', 'undoing', 'wake', '2025-12-31 23:00:06.322587+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('shipment', 'exchange', 'wake', '2026-01-01 00:00:00.891771+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('closed-job', 'undoing', 'wake', '2025-12-31 23:00:07.720038+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('parcel', 'counted', 'nightly', '2026-01-01 01:30:00+00', NULL, '{"on schedule":"cron Europe/Berlin 30 2 * * *","message":{"type":"Count"}}');
 INSERT INTO public.talma_timer VALUES ('inspection', 'job', 'inspection', '2026-01-01 00:30:00+00', NULL, '{"on schedule":"cron Z 30 * * * *","message":"DONE"}');
 INSERT INTO public.talma_timer VALUES ('job', 'asleep', 'wake', '2026-01-02 00:00:00+00', NULL, '{"type":"Wake"}');
@@ -16018,7 +17109,7 @@ INSERT INTO public.talma_timer VALUES ('job', 'retrying', 'wake', '2026-01-01 01
 INSERT INTO public.talma_timer VALUES ('job', 'stuck', 'wake', '2026-01-01 00:01:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('order', 'parallel', 'parallel', '2026-01-01 01:00:00+00', NULL, '{"type":"WakeBranches"}');
 INSERT INTO public.talma_timer VALUES ('order', 'offered', 'wake', '2026-01-04 00:00:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('rental', 'offline', 'wake', '2026-01-01 00:00:01.075079+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('rental', 'offline', 'wake', '2026-01-01 00:00:00.835152+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('rental', 'tandem', 'wake', '2026-01-01 01:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('wallet', 'erin', 'bonus', '2026-01-01 01:00:00+00', NULL, '{"type":"Credit","text":"bonus","amount":50}');
 INSERT INTO public.talma_timer VALUES ('wallet', 'finn', 'interest', '2026-01-01 02:00:00+00', 'PT2H', '{"type":"Credit","text":"interest","amount":2}');
@@ -16042,7 +17133,7 @@ SELECT pg_catalog.setval('public.talma_batch_id_seq', 4, true);
 -- Name: talma_epoch; Type: SEQUENCE SET; Schema: public; Owner: -
 --
 
-SELECT pg_catalog.setval('public.talma_epoch', 219, true);
+SELECT pg_catalog.setval('public.talma_epoch', 236, true);
 
 
 --

@@ -7,34 +7,49 @@ import dev.talma.durable.Store;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 
-/// A workflow that is stored from `version-10` on. It was abandoned at a step, which only its state has. Do not
-/// rename this type and this step.
+/// Workflows that are stored from `version-10` on. Label "1" was abandoned at a step, which only its state
+/// has. Label "2" was forked at that step, and its fork "reprint" waits. Do not rename this type and this step.
 final class Labels {
-  static final WorkflowType<String, String> TYPE =
-      WorkflowType.resilient(
-          "label",
-          String.class,
-          String.class,
-          (_, flow) ->
-              flow.step(
-                  "print",
-                  String.class,
-                  _ -> {
-                    throw new IOException("no paper");
-                  },
-                  Retry.upTo(1).thenWaitForHelp()));
+  private volatile boolean hasPaper;
 
-  private Labels() {}
+  final WorkflowType<String, String> type =
+      WorkflowType.resilient("label", String.class, String.class, (_, flow) -> print(flow))
+          .withMessages(String.class);
 
-  static void write(Store store) {
-    try (ActorSystem system = Wallet.system(store, new VirtualTime(), TYPE.actors())) {
-      var label = TYPE.on(system, "1").start("ada");
-      Await.until("the label is stuck", PATIENCE, () -> label.status().phase() == Phase.STUCK);
-      label.abandon();
+  /// {@return the name that the function sees, and the key of its step}
+  private String print(Workflow flow) {
+    String printed =
+        flow.step(
+            "print",
+            String.class,
+            key -> {
+              if (!hasPaper) {
+                throw new IOException("no paper");
+              }
+              return key;
+            },
+            Retry.upTo(1).thenWaitForHelp());
+    String _ = flow.receive(String.class);
+    return flow.name() + " " + printed;
+  }
+
+  void write(Store store) {
+    try (ActorSystem system = Wallet.system(store, new VirtualTime(), type.actors())) {
+      await(type.on(system, "1").start("ada"), Phase.STUCK).abandon();
+      var origin = await(type.on(system, "2").start("bob"), Phase.STUCK);
+      hasPaper = true;
+      var _ = await(origin.withOverride().fork("reprint", "print"), Phase.WAITING);
     }
+  }
+
+  private static WorkflowHandle<?, ?> await(WorkflowHandle<?, ?> label, Phase phase) {
+    Await.until(label + " is " + phase, PATIENCE, () -> label.status().phase() == phase);
+    return label;
   }
 }

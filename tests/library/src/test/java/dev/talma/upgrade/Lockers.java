@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/// The data that are stored from `version-10` on: a timeout with records, a null in a list, and the marks
+/// The data that are stored from `version-10` on: timeouts with records, a null in a list, and the marks
 /// of a schema for beans and for older data. Do not rename these types and classes.
 @SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
 final class Lockers {
@@ -70,7 +70,12 @@ final class Lockers {
         ctx().reply(rent);
         var notes = new Notes(Arrays.asList("key", null));
         return nextState(
-            "rented", timeout(new Door(7), ReleasedDatabase.MINUTE.multipliedBy(10), notes));
+            "rented",
+            stateTimeout(ReleasedDatabase.MINUTE.multipliedBy(5), new Door(9)),
+            timeout(new Door(7), ReleasedDatabase.MINUTE.multipliedBy(10), notes));
+      }
+      if (event instanceof Event.StateTimeout<Rent>(Object content)) {
+        timeouts.add("in " + state + ": " + content);
       }
       if (event instanceof Event.Timeout<Rent>(Object name, Object content)) {
         timeouts.add(name + " " + content);

@@ -102,7 +102,11 @@ final class ReleasedDataWriter {
     new Lockers().write(stores);
     new Vaults().write(stores);
     new Deposits().write(stores.get());
-    Labels.write(stores.get());
+    new Labels().write(stores.get());
+    new Claims().write(stores.get());
+    new Terminals().write(stores.get());
+    Pantries.write(stores.get());
+    Purses.write(stores);
     Shipments shipments = new Shipments();
     shipments.write(stores, source);
     OpenWork work = new OpenWork();

@@ -3,7 +3,6 @@ package dev.talma.upgrade;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -67,23 +65,11 @@ class ReleasedFormat9Test extends ReleasedDatabase {
     REGISTERED_TYPE("talma_mark", "kind", "calls", "lost"),
     NAME_OF_CLUSTER("talma_mark", "kind", "cluster", "lost");
 
-    private final String table;
-    private final String column;
-    private final String intact;
-    private final String damaged;
+    @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+    private final Damage damage;
 
     Fact(String table, String column, String intact, String damaged) {
-      this.table = table;
-      this.column = column;
-      this.intact = intact;
-      this.damaged = damaged;
-    }
-
-    String damage(boolean isPostgres) {
-      String replaced = "replace(cast(%s as text), '%s', '%s')".formatted(column, intact, damaged);
-      boolean isJson = isPostgres && Set.of("body", "message").contains(column);
-      return "update %s set %s = cast(%s as %s) where cast(%2$s as text) <> %3$s"
-          .formatted(table, column, replaced, isJson ? "json" : "text");
+      this.damage = Damage.in(table, column, intact, damaged);
     }
   }
 
@@ -102,10 +88,7 @@ class ReleasedFormat9Test extends ReleasedDatabase {
   @EnumSource
   @Tag("long")
   void damagedFactFailsItsCheck(Fact fact) throws SQLException {
-    try (Connection connection = source.getConnection();
-        Statement sql = connection.createStatement()) {
-      assertNotEquals(0, sql.executeUpdate(fact.damage(released.endsWith("postgres.sql"))));
-    }
+    fact.damage.applyTo(source);
     assertThrows(AssertionError.class, () -> check(fact));
   }
 

@@ -34,6 +34,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var invoices = new Invoices();
     var rentals = new Rentals();
     var shipments = new Shipments();
+    var claims = new Claims();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -71,9 +72,19 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 shipments.shipment.actors(),
                 new Vaults().type,
                 new Lockers().locker,
-                Labels.TYPE.actors())
-            .withIgnored(
-                "locker-fee", "locker-tenant") // need Jackson, or are unreadable on purpose
+                new Labels().type.actors(),
+                claims.insurer,
+                claims.claim.actors(),
+                new Terminals().type,
+                Pantries.TYPE,
+                Pantries.CELLAR)
+            .withIgnored( // these need Jackson, or are unreadable on purpose
+                "locker-fee",
+                "locker-tenant",
+                Purses.COMPUTED,
+                Purses.RENAMED,
+                Purses.ORDERED,
+                Purses.HIDDEN)
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
@@ -94,7 +105,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
       withEnded.addFirst("shipment");
     }
     if (since(10).contains(released)) {
-      withEnded.add("label");
+      withEnded.add(withEnded.indexOf("trip"), "label");
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// Further data that are stored from `version-10` on: the fields of a rejection, both entries of a plain
-/// ask, and the marker of a deferred request. Do not rename these types and classes.
+/// ask, the ids of nested asks, and the marker of a deferred request. Do not rename these types and classes.
 final class Vaults {
   sealed interface Vault {}
 
@@ -26,6 +26,12 @@ final class Vaults {
 
   /// Adds a coin to each of the [#receivers].
   record Share() implements Vault, Request<Vault, Integer> {}
+
+  /// Adds a coin to each of the [#heirs], and then asks "max" for a [Tip].
+  record Bequeath() implements Vault, Request<Vault, Integer> {}
+
+  /// Adds two coins to "zoe", with one ask for each.
+  record Tip() implements Vault, Request<Vault, Integer> {}
 
   /// Sends an [Audit] to the vault itself.
   record Order() implements Vault, Request<Vault, Integer> {}
@@ -47,8 +53,11 @@ final class Vaults {
   /// The stored attempt has asked these vaults, and has then failed.
   List<String> receivers = List.of("bob", "eve", "eve");
 
+  /// The stored attempt has asked these vaults, and its [Tip] has failed after both of its asks.
+  List<String> heirs = List.of("joe");
+
   private final AtomicBoolean hasDeferred = new AtomicBoolean();
-  private boolean failsShare;
+  private boolean failsAfterAsks;
 
   final ActorType<Vault> type =
       ActorType.statefulFrom("vault", Vault.class, Integer.class, 0, this::handle).durable();
@@ -62,10 +71,19 @@ final class Vaults {
       case Take take -> throw new TooFew(take.coins - coins);
       case Share share -> {
         receivers.forEach(it -> ctx.system().actor(type, it).ask(new Add(1)));
-        if (failsShare) {
-          throw new IllegalStateException("planned");
-        }
+        failIfPlanned();
         ctx.reply(share, coins);
+      }
+      case Bequeath bequeath -> {
+        heirs.forEach(it -> ctx.system().actor(type, it).ask(new Add(1)));
+        ctx.reply(bequeath, ctx.system().actor(type, "max").ask(new Tip()));
+      }
+      case Tip tip -> {
+        var zoe = ctx.system().actor(type, "zoe");
+        zoe.ask(new Add(1));
+        int sum = zoe.ask(new Add(1));
+        failIfPlanned();
+        ctx.reply(tip, sum);
       }
       case Order order -> {
         ctx.self().send(new Audit());
@@ -79,12 +97,20 @@ final class Vaults {
     return coins;
   }
 
+  private void failIfPlanned() {
+    if (failsAfterAsks) {
+      throw new IllegalStateException("planned");
+    }
+  }
+
   void write(Supplier<Store> stores) {
-    failsShare = true;
+    failsAfterAsks = true;
     try (ActorSystem system = Wallet.system(stores.get(), new VirtualTime(), type)) {
       var ada = system.actor(type, "ada");
       assertThrows(AskException.class, () -> ada.askOnce("take", new Take(7)));
       assertThrows(AskException.class, () -> ada.askOnce("share", new Share()));
+      var lea = system.actor(type, "lea");
+      assertThrows(AskException.class, () -> lea.askOnce("will", new Bequeath()));
       system.actor(type, "kim").ask(new Order());
       Await.until("the audit is deferred", hasDeferred::get);
     }
