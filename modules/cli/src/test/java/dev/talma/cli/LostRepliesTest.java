@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -167,5 +168,14 @@ class LostRepliesTest {
 
   private static Run messages(String line) {
     return Run.of((Object[]) ("messages " + line).split(" "));
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void outcomeIsUnknownIfTheCausesOfTheFailureFormACycle() {
+    var driver = new SQLException("an error without a state");
+    var failure = new StoreException("The store could not write", driver);
+    driver.initCause(failure);
+    assertUnknown(signal(1, failure), "--id pay-1");
   }
 }

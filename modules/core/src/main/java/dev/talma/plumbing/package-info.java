@@ -9,7 +9,7 @@
 ///   [Companion] or a [SqlCall].
 /// - [ActorInspection], [LoadRecording] and [RecentCrash] are for the observer.
 /// - [Values] says which values of the JDK are immutable.
-/// - [SafeToString], [LogThrottle] and [SneakyThrow] are for the logs and exceptions of all
+/// - [SafeToString], [LogThrottle], [Causes] and [SneakyThrow] are for the logs and exceptions of all
 ///   modules.
 @NullMarked
 package dev.talma.plumbing;

@@ -2,6 +2,7 @@ package dev.talma.spring;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.jdbc.TransactionRunner;
+import dev.talma.plumbing.Causes;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -101,12 +102,7 @@ final class ManagedTransactions implements TransactionRunner.Manager {
 
   /// {@return the exception that the same failure gives without Spring}
   private static Exception ofDriver(RuntimeException failure) {
-    for (Throwable each = failure; each != null; each = each.getCause()) {
-      if (each instanceof SQLException sql) {
-        return sql;
-      }
-    }
-    return failure;
+    return Causes.find(failure, SQLException.class).map(Exception.class::cast).orElse(failure);
   }
 
   /// The manager of JPA comes first, because it also serves JDBC.

@@ -1,12 +1,11 @@
 package dev.talma.spring;
 
 import dev.talma.durable.RepeatedFailure;
+import dev.talma.plumbing.Causes;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.type.AnnotationMetadata;
@@ -30,7 +29,7 @@ final class StandInStatus {
 
   /// {@return the status of the first stand-in among the causes of an exception that has one}
   static Optional<HttpStatusCode> of(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+    return Causes.of(failure)
         .limit(MAX_CAUSES)
         .takeWhile(it -> !hasOwnStatus(it))
         .flatMap(it -> ofOne(it).stream())

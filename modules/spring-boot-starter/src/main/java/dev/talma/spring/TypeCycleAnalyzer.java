@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.plumbing.Causes;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class TypeCycleAnalyzer extends AbstractFailureAnalyzer<BeanCurrentlyInCre
   protected @Nullable FailureAnalysis analyze(
       Throwable failure, BeanCurrentlyInCreationException last) {
     Set<String> cycle = new LinkedHashSet<>();
-    for (Throwable each = failure; each != null && each != last; each = each.getCause()) {
+    for (Throwable each : Causes.of(failure).takeWhile(it -> it != last).toList()) {
       String name = each instanceof BeanCreationException creation ? creation.getBeanName() : null;
       if (name != null && (!cycle.isEmpty() || name.equals(last.getBeanName()))) {
         cycle.add(name);

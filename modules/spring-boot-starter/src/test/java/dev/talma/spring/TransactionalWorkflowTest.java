@@ -44,6 +44,8 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.MatchAlwaysTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
@@ -355,6 +357,45 @@ class TransactionalWorkflowTest {
           assertEquals("placed", type.on(system, "1").start("in").result(PATIENCE));
           assertEquals(List.of("ship", "wallet"), lines());
           assertEquals(List.of("wallet", "ship"), attempts);
+        });
+  }
+
+  @Test
+  void commitThatFailsWithACycleOfCausesFailsItsStep() throws SQLException {
+    var veto =
+        new TransactionSynchronization() {
+          @Override
+          public void beforeCommit(boolean isReadOnly) {
+            var first = new IllegalStateException("first");
+            first.initCause(new IllegalStateException("second", first));
+            throw first;
+          }
+        };
+    type =
+        WorkflowType.resilient(
+            "order",
+            String.class,
+            String.class,
+            (input, flow) ->
+                flow.transaction(
+                    "a",
+                    String.class,
+                    pool,
+                    _ -> {
+                      insert("a");
+                      TransactionSynchronizationManager.registerSynchronization(veto);
+                      return input;
+                    },
+                    QUICK.thenFail()));
+    inTransaction(
+        (input, _) -> input,
+        system -> {
+          var order = type.on(system, "1").start("in");
+          String why =
+              assertThrows(WorkflowFailedException.class, () -> order.result(PATIENCE))
+                  .getMessage();
+          assertTrue(why.contains("IllegalStateException: first"), why);
+          assertEquals(List.of(), lines());
         });
   }
 }

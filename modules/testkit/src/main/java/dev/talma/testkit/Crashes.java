@@ -3,6 +3,7 @@ package dev.talma.testkit;
 import dev.talma.ActorRef;
 import dev.talma.EscalatedException;
 import dev.talma.observation.SystemEvent.Crashed;
+import dev.talma.plumbing.Causes;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,7 +97,7 @@ public final class Crashes {
   ///
   /// @param cause the type of the exception, or of an exception in its chain of causes
   public void tolerate(Class<? extends Throwable> cause) {
-    tolerated.add(crash -> CauseChain.of(crash.cause()).anyMatch(cause::isInstance));
+    tolerated.add(crash -> Causes.of(crash.cause()).anyMatch(cause::isInstance));
   }
 
   /// Tolerates all earlier and later crashes of an actor.
@@ -154,7 +155,7 @@ public final class Crashes {
     return ScriptedCrash.isBehind(crash.cause())
         || tolerated.stream().anyMatch(fits -> fits.test(crash))
         || (crash.cause() instanceof EscalatedException
-            && CauseChain.of(crash.cause()).anyMatch(claimed::contains));
+            && Causes.of(crash.cause()).anyMatch(claimed::contains));
   }
 
   private static String text(Crashed crash) {

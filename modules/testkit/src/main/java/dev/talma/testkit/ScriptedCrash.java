@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.plumbing.Causes;
 import java.io.Serial;
 
 /// An exception that a test throws on purpose, to make an actor crash. The test need not expect
@@ -26,6 +27,6 @@ public final class ScriptedCrash extends RuntimeException {
   ///
   /// @param crash the exception
   public static boolean isBehind(Throwable crash) {
-    return CauseChain.of(crash).anyMatch(ScriptedCrash.class::isInstance);
+    return Causes.of(crash).anyMatch(ScriptedCrash.class::isInstance);
   }
 }

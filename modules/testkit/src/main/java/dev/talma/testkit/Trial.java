@@ -11,6 +11,7 @@ import dev.talma.SystemSettings;
 import dev.talma.TalmaException;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.plumbing.Causes;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a [Simulation], with one seed. The scenario [starts][#start(Store, ActorType...)] a
@@ -207,7 +207,7 @@ public final class Trial {
 
   private static boolean isTransient(Throwable failure) {
     List<Throwable> causes =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20).toList();
+        Causes.of(failure).limit(20).toList();
     return causes.stream().anyMatch(FaultyServices::isInjected)
         || causes.stream().anyMatch(SystemClosedException.class::isInstance)
         || causes.stream()

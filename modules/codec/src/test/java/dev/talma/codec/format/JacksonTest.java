@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -404,5 +405,24 @@ class JacksonTest {
       assertFalse(failure.contains("hunter2") || failure.contains("20000000000"), failure);
     }
     assertTrue(failureOf("{\"age\": -1}").contains("an age is not negative"));
+  }
+
+  static class Voucher {
+    public final String code;
+
+    Voucher(@JsonProperty("code") String code) {
+      if (code == null) {
+        var first = new IllegalStateException("first");
+        first.initCause(new IllegalStateException("second", first));
+        throw first;
+      }
+      this.code = code;
+    }
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void constructorMayRejectAnEmptyObjectWithACycleOfCauses() {
+    assertEquals("tea", ((Voucher) upgraded(new Voucher("tea"), Voucher.class)).code);
   }
 }

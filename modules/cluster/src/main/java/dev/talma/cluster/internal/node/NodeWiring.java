@@ -47,6 +47,7 @@ import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;
 import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.Problem;
+import dev.talma.plumbing.Causes;
 import dev.talma.remote.Gateway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +67,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -559,7 +559,7 @@ final class NodeWiring {
         .closeReason()
         .or(driver::leaveReason)
         .filter(reason ->
-            Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+            Causes.of(thrown)
                 .limit(MAX_CAUSES)
                 .anyMatch(it ->
                     it instanceof SystemClosedException

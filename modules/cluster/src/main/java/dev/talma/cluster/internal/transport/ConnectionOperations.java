@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import dev.talma.plumbing.Causes;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,6 +14,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
@@ -77,10 +79,7 @@ final class ConnectionOperations {
     if (kind == HandshakeRejection.TLS_REQUIRED) {
       return "the other side speaks no TLS";
     }
-    Throwable root = cause;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    Throwable root = Causes.root(cause);
     if (root instanceof Malformed && kind != HandshakeRejection.SECRET) {
       return "the data do not follow the protocol: " + root.getMessage();
     }
@@ -93,18 +92,17 @@ final class ConnectionOperations {
   }
 
   static HandshakeRejection kind(Throwable cause) {
-    for (Throwable t = cause; t != null; t = t.getCause()) {
-      if (t instanceof Malformed malformed) {
-        return malformed.kind();
-      }
-      if (t instanceof NotSslRecordException) {
-        return HandshakeRejection.TLS_REQUIRED;
-      }
-      if (t instanceof SSLException) {
-        return HandshakeRejection.TLS_FAILED;
-      }
-    }
-    return HandshakeRejection.BROKEN_OFF;
+    return Causes.of(cause)
+        .map(each ->
+            switch (each) {
+              case Malformed malformed -> Optional.of(malformed.kind());
+              case NotSslRecordException _ -> Optional.of(HandshakeRejection.TLS_REQUIRED);
+              case SSLException _ -> Optional.of(HandshakeRejection.TLS_FAILED);
+              default -> Optional.<HandshakeRejection>empty();
+            })
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElse(HandshakeRejection.BROKEN_OFF);
   }
 
   /// {@return the IP address of the peer}

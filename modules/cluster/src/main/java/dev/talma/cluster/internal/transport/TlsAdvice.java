@@ -1,9 +1,8 @@
 package dev.talma.cluster.internal.transport;
 
 import dev.talma.cluster.Tls;
-import java.util.Objects;
+import dev.talma.plumbing.Causes;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Finds out what to do when TLS has failed. The exception of the JDK only says what is wrong with
 /// a certificate. This class adds which file contains the certificate, and on which node the file
@@ -24,7 +23,7 @@ final class TlsAdvice {
   /// @param tls the files of this node
   static String of(Throwable failure, Tls tls) {
     String said =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        Causes.of(failure)
             .limit(DEEPEST)
             .map(Throwable::toString)
             .collect(Collectors.joining("; "));

@@ -7,10 +7,10 @@ import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.types.ExceptionMapping.Parts;
 import dev.talma.codec.format.types.ThrowableCodec;
 import dev.talma.durable.RepeatedFailure;
+import dev.talma.plumbing.Causes;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +39,7 @@ public final class StoredExceptions {
           ThrowableCodec.typeOf(thrown),
           Optional.ofNullable(ThrowableCodec.said(thrown, thrown::getMessage)),
           KnownExceptions.MAPPING.fieldsOf(thrown),
-          Optional.ofNullable(ThrowableCodec.cause(thrown))
+          Optional.ofNullable(Causes.next(thrown))
               .filter(_ -> depth < ThrowableCodec.DEPTH)
               .map(cause -> of(cause, depth + 1)));
     }
@@ -96,7 +96,7 @@ public final class StoredExceptions {
       return restored;
     }
     var repeated = new RepeatedFailure(text);
-    Stream.iterate(restored, Objects::nonNull, Throwable::getCause)
+    Causes.of(restored)
         .filter(it -> !(it instanceof RemoteCause))
         .findFirst()
         .ifPresent(repeated::initCause);

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.io;
 
+import dev.talma.plumbing.Causes;
 import dev.talma.plumbing.SafeToString;
 import java.util.stream.Stream;
 
@@ -17,7 +18,7 @@ public final class StoredExceptionFormat {
     StringBuilder text = new StringBuilder();
     try {
       Throwable each = thrown;
-      for (int i = 0; each != null && i < MOST_CAUSES; i++, each = each.getCause()) {
+      for (int i = 0; each != null && i < MOST_CAUSES; i++, each = Causes.next(each)) {
         text.append(i == 0 ? "" : "; caused by ").append(each);
       }
     } catch (RuntimeException | StackOverflowError unprintable) {
@@ -31,7 +32,7 @@ public final class StoredExceptionFormat {
     try {
       StringBuilder all = new StringBuilder(text(thrown));
       Throwable each = thrown;
-      for (int i = 0; each != null && i < MOST_CAUSES; i++, each = each.getCause()) {
+      for (int i = 0; each != null && i < MOST_CAUSES; i++, each = Causes.next(each)) {
         all.append(i == 0 ? "\nStack trace: " : "\nCaused by: ").append(each.getClass().getName());
         Stream.of(each.getStackTrace())
             .limit(MOST_FRAMES)

@@ -2,11 +2,11 @@ package dev.talma.store.internal.projection;
 
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoreException;
+import dev.talma.plumbing.Causes;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,7 +27,6 @@ final class OutageClassifier {
   /// connection.
   private static final String STATES_OF_DATA = "(01|45).*";
 
-  /// Causes can form a cycle.
   private static final int MOST_CAUSES = 20;
 
   private OutageClassifier() {}
@@ -36,7 +35,7 @@ final class OutageClassifier {
   /// has dropped the cause.
   static boolean explain(Throwable failure) {
     return Stream.concat(
-            Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            Causes.of(failure)
                 .limit(MOST_CAUSES)
                 .takeWhile(cause -> !(cause instanceof StateNotStoredException)),
             Stream.of(failure.getSuppressed()))

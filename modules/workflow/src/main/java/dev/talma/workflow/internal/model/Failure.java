@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.plumbing.Causes;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.WorkflowFailedException;
 import java.util.Objects;
@@ -39,7 +40,7 @@ public record Failure(String exception, String message, Optional<String> trace, 
 
   /// Each cause keeps its first frames, because the last cause often says most.
   private static String traceOf(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+    return Causes.of(thrown)
         .limit(MOST_CAUSES)
         .map(each ->
             Stream.of(each.getStackTrace())

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.model;
 
-import java.util.Objects;
-import java.util.stream.Stream;
+import dev.talma.plumbing.Causes;
 
 /// A mistake of the program, such as a call of `Workflow` from a thread that may not make it. If it
 /// reaches the code of a step, the workflow is stuck, and the step has not failed.
@@ -13,8 +12,6 @@ public final class Misuse extends IllegalStateException {
   }
 
   public static boolean hasCaused(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(20)
-        .anyMatch(Misuse.class::isInstance);
+    return Causes.find(thrown, Misuse.class, 20).isPresent();
   }
 }

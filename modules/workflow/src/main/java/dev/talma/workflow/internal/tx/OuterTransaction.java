@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.tx;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.jdbc.TransactionRunner;
+import dev.talma.plumbing.Causes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -123,12 +124,6 @@ public final class OuterTransaction {
 
   /// Whether a [Commit] has left the function.
   public static boolean isCommit(Throwable thrown) {
-    Throwable each = thrown;
-    for (int depth = 0; each != null && depth < 20; depth++, each = each.getCause()) {
-      if (each instanceof Commit) {
-        return true;
-      }
-    }
-    return false;
+    return Causes.find(thrown, Commit.class, 20).isPresent();
   }
 }
