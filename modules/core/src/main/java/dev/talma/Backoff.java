@@ -1,6 +1,7 @@
 package dev.talma;
 
 import dev.talma.internal.support.Nanos;
+import dev.talma.plumbing.Pauses;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -69,7 +70,7 @@ public record Backoff(Duration min, Duration max, double factor, double jitter) 
     // if `min` is zero, the first crash has no wait, and the doubling begins with the second crash
     double first = (double) (min.isZero() ? FLOOR_NANOS : Nanos.of(min));
     int doublings = min.isZero() ? crashes - 1 : crashes;
-    double nanos = Math.min(first * Math.pow(factor, doublings), (double) Nanos.of(max));
+    double nanos = Pauses.grown(first, factor, doublings, (double) Nanos.of(max));
     double spread = 1 + jitter * (2 * random.nextDouble() - 1);
     return Duration.ofNanos((long) (nanos * spread));
   }

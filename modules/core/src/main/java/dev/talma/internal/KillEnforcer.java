@@ -4,6 +4,7 @@ import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.UserCodeTimers;
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -110,7 +111,7 @@ final class KillEnforcer implements Runnable {
         return false;
       }
       boolean patient = pause < LONGEST_PAUSE;
-      pause = Math.min(2 * pause, LONGEST_PAUSE);
+      pause = (int) Pauses.next(pause, LONGEST_PAUSE);
       waited = 0;
       Set<ActorCell<?>> busy = new HashSet<>();
       left.removeIf(cell -> !cell.isAlive() || (isBusy(cell, busy) && !patient && isGivenUp(cell)));

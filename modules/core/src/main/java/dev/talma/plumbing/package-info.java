@@ -11,6 +11,7 @@
 /// - [Values] says which values of the JDK are immutable.
 /// - [SafeToString], [LogThrottle], [Causes] and [SneakyThrow] are for the logs and exceptions of all
 ///   modules.
+/// - [Pauses] computes the growing pauses between attempts.
 @NullMarked
 package dev.talma.plumbing;
 

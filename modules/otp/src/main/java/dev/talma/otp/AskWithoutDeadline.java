@@ -3,6 +3,7 @@ package dev.talma.otp;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.Request;
+import dev.talma.plumbing.Pauses;
 import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Objects;
@@ -61,7 +62,7 @@ final class AskWithoutDeadline {
               }
             });
     try {
-      for (long millis = 10; ; millis = Math.min(2 * millis, 1_000)) {
+      for (long millis = 10; ; millis = Pauses.next(millis, 1_000)) {
         try {
           return outcome.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException waitsOn) {

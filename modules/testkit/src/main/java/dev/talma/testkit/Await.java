@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -188,9 +189,8 @@ public final class Await {
     if (looks <= LOOKS_WITHOUT_PAUSE) {
       Thread.onSpinWait();
     } else {
-      long pause = SHORTEST_PAUSE << Math.min(looks - LOOKS_WITHOUT_PAUSE, 20);
-      LockSupport.parkNanos(
-          Math.min(Math.min(pause, LONGEST_PAUSE), Math.max(1, deadline.nanosLeft())));
+      long pause = Pauses.doubled(SHORTEST_PAUSE, looks - LOOKS_WITHOUT_PAUSE, LONGEST_PAUSE);
+      LockSupport.parkNanos(Math.min(pause, Math.max(1, deadline.nanosLeft())));
     }
     if (Thread.currentThread().isInterrupted()) {
       throw new ExpectationError(

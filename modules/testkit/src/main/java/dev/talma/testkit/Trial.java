@@ -12,6 +12,7 @@ import dev.talma.TalmaException;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.plumbing.Causes;
+import dev.talma.plumbing.Pauses;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -201,13 +202,12 @@ public final class Trial {
           }
         }
       }
-      clock.sleep(Duration.ofMillis(200L << Math.min(attempt, 5)));
+      clock.sleep(Duration.ofMillis(Pauses.doubled(200, attempt, 6_400)));
     }
   }
 
   private static boolean isTransient(Throwable failure) {
-    List<Throwable> causes =
-        Causes.of(failure).limit(20).toList();
+    List<Throwable> causes = Causes.of(failure).limit(20).toList();
     return causes.stream().anyMatch(FaultyServices::isInjected)
         || causes.stream().anyMatch(SystemClosedException.class::isInstance)
         || causes.stream()

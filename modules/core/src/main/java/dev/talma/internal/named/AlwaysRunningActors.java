@@ -7,6 +7,7 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.ActorNames;
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,8 +65,7 @@ final class AlwaysRunningActors {
   /// a separate thread, because their start calls code of the user. The first pauses between the
   /// checks are short, because a node may still be joining its cluster.
   private void lookThenWait(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    Duration next = twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
+    Duration next = Pauses.next(pause, LONGEST_PAUSE);
     Runnable again =
         () -> {
           if (system.root().isAlive()) {

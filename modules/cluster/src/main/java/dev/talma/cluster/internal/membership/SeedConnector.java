@@ -9,6 +9,7 @@ import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.TlsRejectedException;
 import dev.talma.cluster.internal.transport.UncachedDnsResolver;
 import dev.talma.cluster.internal.transport.VersionMisfitException;
+import dev.talma.plumbing.Pauses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -169,8 +170,7 @@ final class SeedConnector {
 
   private Duration nextWait() {
     Duration next = wait;
-    Duration twice = wait.multipliedBy(2);
-    wait = twice.compareTo(interval) < 0 ? twice : interval;
+    wait = Pauses.next(wait, interval);
     return next;
   }
 

@@ -21,6 +21,7 @@ import dev.talma.cluster.internal.link.TrafficCounters;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.durable.ReusedIdException;
 import dev.talma.observation.DeadLetter;
+import dev.talma.plumbing.Pauses;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.PendingReply;
@@ -415,7 +416,7 @@ public final class OutboundEncoder {
     Optional<PeerLink> link = links.find(askId.asker());
     if (link.isEmpty() && pause.compareTo(LONGEST_PAUSE) < 0 && askId.nanosLeft() > 0) {
       // the request may have come through another node, and the asker's node may be new
-      Runnable again = () -> answer(askId, request, value, pause.multipliedBy(2));
+      Runnable again = () -> answer(askId, request, value, Pauses.next(pause, LONGEST_PAUSE));
       var _ = TimeSource.system().schedule(pause, () -> Thread.startVirtualThread(again));
       return;
     }

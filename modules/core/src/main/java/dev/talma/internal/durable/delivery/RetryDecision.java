@@ -2,6 +2,7 @@ package dev.talma.internal.durable.delivery;
 
 import dev.talma.durable.Retries;
 import dev.talma.durable.StoredFailure;
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -53,6 +54,6 @@ public sealed interface RetryDecision {
   static Duration pauseAfter(int interruptions) {
     return interruptions == 0
         ? Duration.ZERO
-        : Duration.ofMillis(Math.min(100L << Math.min(interruptions - 1, 6), 5_000));
+        : Duration.ofMillis(Pauses.doubled(100, interruptions - 1, 5_000));
   }
 }

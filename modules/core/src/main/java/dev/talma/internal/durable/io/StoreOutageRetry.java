@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.StoreException;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,7 +135,7 @@ final class StoreOutageRetry {
             throw failure;
           }
           LockSupport.parkNanos(pause);
-          pause = Math.min(2 * pause, LONGEST_PAUSE);
+          pause = Pauses.next(pause, LONGEST_PAUSE);
         }
       }
     } finally {

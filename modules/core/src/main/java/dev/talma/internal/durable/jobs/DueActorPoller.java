@@ -10,6 +10,7 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.jdbc.Instances;
+import dev.talma.plumbing.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -139,7 +140,7 @@ final class DueActorPoller {
     if (!host.isRunning(actor)) {
       for (long pause = PAUSE;
           gate.due.room() == 0 && !host.isClosing();
-          pause = Math.min(2 * pause, 10 * PAUSE)) {
+          pause = Pauses.next(pause, 10 * PAUSE)) {
         backlogDuration.sample(
             !gate.isAtMaxRunning(), () -> "due work waits in the store, next that of " + actor);
         gate.admission.clock.park(pause);

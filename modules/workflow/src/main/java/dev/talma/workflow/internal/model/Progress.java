@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.plumbing.Pauses;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public record Progress(
   public record Restarts(int count, long size) {
     public static final Restarts NONE = new Restarts(0, 0);
     private static final int WITHOUT_DELAY = 3;
-    private static final int MOST_DOUBLINGS = 8;
+    private static final int MAX_SECONDS = 256;
 
     public Restarts next(long presentSize) {
       return new Restarts(presentSize == size ? count + 1 : 1, presentSize);
@@ -63,7 +64,7 @@ public record Progress(
     public Duration delay() {
       return count <= WITHOUT_DELAY
           ? Duration.ZERO
-          : Duration.ofSeconds(1L << Math.min(count - WITHOUT_DELAY, MOST_DOUBLINGS));
+          : Duration.ofSeconds(Pauses.doubled(1, count - WITHOUT_DELAY, MAX_SECONDS));
     }
   }
 
