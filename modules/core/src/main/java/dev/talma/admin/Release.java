@@ -1,10 +1,10 @@
 package dev.talma.admin;
 
 import dev.talma.internal.support.SafeLog;
+import dev.talma.plumbing.LogOnce;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
 /// Identifies a build of Talma. A value that the build has not recorded is `unknown`.
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// @param commit the full id of the git commit
 public record Release(String number, String commit) {
   private static final int SHORT_COMMIT = 8;
-  private static final AtomicBoolean IS_LOGGED = new AtomicBoolean();
+  private static final LogOnce GREETING = new LogOnce();
 
   /// The build that is running.
   public static final Release CURRENT = read();
@@ -41,7 +41,7 @@ public record Release(String number, String commit) {
 
   /// Logs the current release. Only the first call has an effect.
   public static void logOnce() {
-    if (!IS_LOGGED.getAndSet(true)) {
+    if (GREETING.isFirst()) {
       SafeLog.say(() -> LoggerFactory.getLogger("dev.talma").info("Talma release {}", CURRENT));
     }
   }

@@ -1,9 +1,8 @@
 package dev.talma.jdbc;
 
 import dev.talma.durable.Store;
+import dev.talma.plumbing.LogOnce;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -13,7 +12,7 @@ public final class StoreFeatures {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   /// Each search asks for a feature, so only the first failure of a class of stores is a warning.
-  private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+  private static final LogOnce REPORTED = new LogOnce();
 
   private StoreFeatures() {}
 
@@ -28,7 +27,7 @@ public final class StoreFeatures {
       return store.feature(type);
     } catch (RuntimeException failure) {
       LOG.atLevel(
-              REPORTED.add(store.getClass().getName() + " " + type.getName())
+              REPORTED.isFirst(store.getClass().getName() + " " + type.getName())
                   ? Level.WARN
                   : Level.DEBUG)
           .log(

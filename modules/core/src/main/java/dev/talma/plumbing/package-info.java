@@ -9,8 +9,8 @@
 ///   [Companion] or a [SqlCall].
 /// - [ActorInspection], [LoadRecording] and [RecentCrash] are for the observer.
 /// - [Values] says which values of the JDK are immutable.
-/// - [SafeToString], [LogThrottle], [Causes] and [SneakyThrow] are for the logs and exceptions of all
-///   modules.
+/// - [SafeToString], [LogThrottle], [LogOnce], [Causes] and [SneakyThrow] are for the logs and
+///   exceptions of all modules.
 /// - [Pauses] computes the growing pauses between attempts.
 @NullMarked
 package dev.talma.plumbing;

@@ -2,8 +2,7 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.Signal;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.talma.plumbing.LogOnce;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,11 +11,11 @@ final class ServerLog {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.otp");
 
   /// The warnings that a class of machines or functions has got.
-  private static final ClassValue<Set<String>> WARNED =
+  private static final ClassValue<LogOnce> WARNED =
       new ClassValue<>() {
         @Override
-        protected Set<String> computeValue(Class<?> type) {
-          return ConcurrentHashMap.newKeySet();
+        protected LogOnce computeValue(Class<?> type) {
+          return new LogOnce();
         }
       };
 
@@ -37,13 +36,13 @@ final class ServerLog {
   }
 
   private static void once(ActorRef<?> server, Class<?> machine, String format) {
-    if (WARNED.get(machine).add(format)) {
+    if (WARNED.get(machine).isFirst(format)) {
       LOG.warn(format, server, machine.getName());
     }
   }
 
   static void sourceHoldsResultsBack(Class<?> work) {
-    if (WARNED.get(work).add("source")) {
+    if (WARNED.get(work).isFirst("source")) {
       LOG.warn(
           "An asyncStream in {} has finished results, but its caller has been waiting for the next item for over a second. If the source works in any thread, as a queue does, use ParallelOptions.withItemsReadByCaller(false) to get the results at once. If the source needs the caller's transaction or thread-local values, pass true to avoid this warning",
           work.getNestHost().getName());

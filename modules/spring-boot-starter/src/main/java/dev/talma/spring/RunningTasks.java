@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.plumbing.LogOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -47,7 +47,7 @@ final class RunningTasks implements ApplicationListener<ContextClosedEvent>, Ord
   private final long timeoutNanos;
 
   private final LongSupplier nanoTime;
-  private final AtomicBoolean hasReported = new AtomicBoolean();
+  private final LogOnce waitLog = new LogOnce();
 
   /// Null until the application closes, so a mere stop of the context does not wait.
   private volatile @Nullable Long closeBeganAt;
@@ -84,7 +84,7 @@ final class RunningTasks implements ApplicationListener<ContextClosedEvent>, Ord
     }
     long elapsed = nanoTime.getAsLong() - beganAt;
     List<String> running = elapsed < timeoutNanos ? running() : List.of();
-    if (!running.isEmpty() && elapsed >= REPORT_NANOS && !hasReported.getAndSet(true)) {
+    if (!running.isEmpty() && elapsed >= REPORT_NANOS && waitLog.isFirst()) {
       LOG.info(
           "The shutdown of the actor system waits for {}, until {} ms after the application began to close. To shorten this wait, set {}; 0s turns it off",
           String.join(", ", running),

@@ -4,15 +4,14 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.ActorRuntime;
 import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.plumbing.LogOnce;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Warns of loops and handlers in memory that lose their state when they move. The warning appears
 /// once for each type. Only the receiver of the actor may call the methods.
 public final class StateLossWarnings {
   private final NamedActorRegistry actors;
-  private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
+  private final LogOnce unsaved = new LogOnce();
 
   StateLossWarnings(NamedActorRegistry actors) {
     this.actors = actors;
@@ -24,7 +23,7 @@ public final class StateLossWarnings {
     if (cell.hasServedProgram() && !cell.hasCrashed()) {
       typeOf(cell)
           .filter(StateLossWarnings::mayHaveState)
-          .filter(type -> unsaved.add(type.name()))
+          .filter(type -> unsaved.isFirst(type.name()))
           .ifPresent(_ -> RuntimeLog.logMoveWithoutState(cell));
     }
   }

@@ -16,9 +16,9 @@ import dev.talma.cluster.internal.raft.SeedAgreement;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.codec.format.types.MalformedException;
+import dev.talma.plumbing.LogOnce;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,8 +54,6 @@ public final class AgreementDriver {
   /// The number of ticks in each period.
   private static final long TICKS = 8;
 
-  private static final int MAX_LOGGED_FOREIGN_PEERS = 1000;
-
   private final NodeId self;
   private final MembershipBackend engine;
   private final Supplier<FoundingNodes> founders;
@@ -75,7 +73,7 @@ public final class AgreementDriver {
   /// Until when this node waits for its first vote; empty if it does not wait.
   private volatile OptionalLong voteDue = OptionalLong.empty();
 
-  private final Set<NodeId> loggedForeignPeers = new HashSet<>();
+  private final LogOnce loggedForeignPeers = new LogOnce();
   private volatile Set<NodeId> unconfirmed = Set.of();
   private boolean hasJoined;
   private volatile Optional<View> view = Optional.empty();
@@ -305,10 +303,7 @@ public final class AgreementDriver {
 
     @Override
     public void onForeignPeer(NodeId peer) {
-      if (loggedForeignPeers.size() >= MAX_LOGGED_FOREIGN_PEERS) {
-        loggedForeignPeers.clear();
-      }
-      if (loggedForeignPeers.add(peer)) {
+      if (loggedForeignPeers.isFirst(peer)) {
         Peer known = peers.get(peer);
         LOG.warn(
             "{} belongs to another cluster of the same name. One of the two clusters runs on a copy of"

@@ -3,14 +3,13 @@ package dev.talma.cluster.internal.link;
 import dev.talma.ActorType;
 import dev.talma.cluster.NodeId;
 import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.plumbing.LogOnce;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -20,13 +19,12 @@ import java.util.stream.Collectors;
 ///
 /// *Threading*: every thread may call every method.
 public final class TypeCompatibilityCheck {
-  private static final int REMEMBERED = 1000;
 
   private final NodeId self;
   private final Map<String, Type> states = new HashMap<>();
   private final Map<String, PeerTypeCatalog.Kind> kinds;
   private final Consumer<Mismatch> log;
-  private final Set<Said> said = new LinkedHashSet<>();
+  private final LogOnce said = new LogOnce();
 
   private record Said(NodeId peer, String why) {}
 
@@ -67,14 +65,9 @@ public final class TypeCompatibilityCheck {
 
   /// Logs differences. For each run of the other node, each difference is logged once.
   public void log(NodeId peer, List<Mismatch> mismatches) {
-    mismatches.stream().filter(mismatch -> isNew(new Said(peer, mismatch.why()))).forEach(log);
-  }
-
-  private synchronized boolean isNew(Said mismatch) {
-    if (said.size() >= REMEMBERED && !said.contains(mismatch)) {
-      said.remove(said.iterator().next());
-    }
-    return said.add(mismatch);
+    mismatches.stream()
+        .filter(mismatch -> said.isFirst(new Said(peer, mismatch.why())))
+        .forEach(log);
   }
 
   private void compare(

@@ -4,6 +4,7 @@ import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.types.ExceptionMapping.Parts;
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.ThrowableCodec;
+import dev.talma.plumbing.LogOnce;
 import dev.talma.spi.PlainText;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +68,7 @@ final class ExceptionShape {
   }
 
   private final Class<?> type;
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final LogOnce warning = new LogOnce();
 
   /// Null until a use has succeeded, because the program may register a converter later.
   private volatile @Nullable Layout layout;
@@ -217,7 +217,7 @@ final class ExceptionShape {
   }
 
   private void warn(Throwable why) {
-    if (!hasWarned.getAndSet(true)) {
+    if (warning.isFirst()) {
       LOG.warn(
           "A {} loses its class on another node and as a stored answer, because {}. Make only those"
               + " fields transient that neither the asker nor the text of the exception needs",
