@@ -11,7 +11,8 @@
 /// - [Values] says which values of the JDK are immutable.
 /// - [SafeToString], [LogThrottle], [LogOnce], [Causes] and [SneakyThrow] are for the logs and
 ///   exceptions of all modules.
-/// - [Pauses] computes the growing pauses between attempts.
+/// - [Pauses] computes the growing pauses between attempts, and [StableHash] the hashes that must
+///   never change.
 @NullMarked
 package dev.talma.plumbing;
 
