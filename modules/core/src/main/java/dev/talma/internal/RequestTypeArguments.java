@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Request;
+import dev.talma.plumbing.RequestSupertypes;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -8,7 +9,6 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// The type arguments that a request class gives for `Request<M, R>`. The compiler does not check
 /// that the class is also a message of the protocol M. So the runtime checks the class of each
@@ -22,10 +22,15 @@ public record RequestTypeArguments(Class<?> type, Class<?> protocol, Class<?> an
       new ClassValue<>() {
         @Override
         protected RequestTypeArguments computeValue(Class<?> type) {
-          Type[] arguments = argumentsOfRequest(type, Map.of());
-          return arguments == null
-              ? new RequestTypeArguments(type, Object.class, Object.class)
-              : new RequestTypeArguments(type, rawClass(arguments[0]), rawClass(arguments[1]));
+          Map<Type, Type> known = Map.of();
+          for (Type each : RequestSupertypes.of(type)) {
+            known = argumentsOf(each, known);
+          }
+          Type[] variables = Request.class.getTypeParameters();
+          return new RequestTypeArguments(
+              type,
+              rawClass(known.getOrDefault(variables[0], Object.class)),
+              rawClass(known.getOrDefault(variables[1], Object.class)));
         }
       };
 
@@ -52,31 +57,19 @@ public record RequestTypeArguments(Class<?> type, Class<?> protocol, Class<?> an
     return answer.isAssignableFrom(other.answer);
   }
 
-  private static Type @Nullable [] argumentsOfRequest(Class<?> type, Map<Type, Type> known) {
-    for (Type each : type.getGenericInterfaces()) {
-      Type[] found = search(each, known);
-      if (found != null) {
-        return found;
-      }
-    }
-    Type above = type.getGenericSuperclass();
-    return above == null ? null : search(above, known);
-  }
-
-  private static Type @Nullable [] search(Type type, Map<Type, Type> known) {
-    if (type instanceof ParameterizedType parameterized
-        && parameterized.getRawType() instanceof Class<?> raw) {
-      Type[] arguments = parameterized.getActualTypeArguments().clone();
-      Map<Type, Type> inner = new HashMap<>();
+  /// {@return the type argument for each type variable of a supertype}
+  ///
+  /// @param known the same for the type that declares the supertype
+  private static Map<Type, Type> argumentsOf(Type supertype, Map<Type, Type> known) {
+    Map<Type, Type> result = new HashMap<>();
+    if (supertype instanceof ParameterizedType parameterized) {
+      Type[] variables = rawClass(supertype).getTypeParameters();
+      Type[] arguments = parameterized.getActualTypeArguments();
       for (int i = 0; i < arguments.length; i++) {
-        arguments[i] = known.getOrDefault(arguments[i], arguments[i]);
-        inner.put(raw.getTypeParameters()[i], arguments[i]);
+        result.put(variables[i], known.getOrDefault(arguments[i], arguments[i]));
       }
-      return raw == Request.class ? arguments : argumentsOfRequest(raw, inner);
     }
-    return type instanceof Class<?> plain && Request.class.isAssignableFrom(plain)
-        ? argumentsOfRequest(plain, Map.of())
-        : null;
+    return result;
   }
 
   private static Class<?> rawClass(Type type) {

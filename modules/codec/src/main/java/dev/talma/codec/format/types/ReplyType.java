@@ -1,6 +1,6 @@
 package dev.talma.codec.format.types;
 
-import dev.talma.Request;
+import dev.talma.plumbing.RequestSupertypes;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -19,19 +19,18 @@ public final class ReplyType {
   ///
   /// @param type the type of the request, in the normal form of [TypeNormalizer]
   static Optional<Type> of(Type type) {
-    Class<?> raw = TypeNormalizer.raw(type);
-    Map<TypeVariable<?>, Type> known = arguments(type);
-    for (Type each : supertypes(raw)) {
-      Type above = TypeNormalizer.normal(each, known);
-      if (above instanceof TypeNormalizer.Generic(Class<?> it, List<Type> arguments)
-          && it == Request.class) {
-        return Optional.of(arguments.get(1));
-      }
-      if (Request.class.isAssignableFrom(TypeNormalizer.raw(above))) {
-        return above == Request.class ? Optional.of(Object.class) : of(above);
-      }
+    List<Type> path = RequestSupertypes.of(TypeNormalizer.raw(type));
+    if (path.isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    Type above = type;
+    for (Type each : path) {
+      above = TypeNormalizer.normal(each, arguments(above));
+    }
+    return Optional.of(
+        above instanceof TypeNormalizer.Generic request
+            ? request.arguments().get(1)
+            : Object.class);
   }
 
   static List<Type> supertypes(Class<?> type) {
