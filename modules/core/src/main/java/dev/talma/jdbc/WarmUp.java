@@ -18,8 +18,8 @@ import org.slf4j.helpers.NOPLogger;
 /// Runs Talma's own code on temporary systems, so that the first real request need not load its
 /// classes. These systems get none of the program's settings. See [SystemSettings#withWarmUp].
 public final class WarmUp {
-  /// How long a start waits at most. Only tests change this field.
-  static Duration timeout = Duration.ofSeconds(10);
+  /// How long a start waits at most. The field is not final, because a test changes it.
+  private static Duration timeout = Duration.ofSeconds(10);
 
   /// The end of the timeout is reserved for closing the temporary systems.
   private static final Duration CLEAN_UP = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ public final class WarmUp {
   /// The [System#nanoTime()] at which the work ends. It is bound only on the thread of a warm-up.
   private static final ScopedValue<Long> DEADLINE = ScopedValue.newInstance();
 
-  static final Set<Class<?>> BEGUN = ConcurrentHashMap.newKeySet();
+  private static final Set<Class<?>> BEGUN = ConcurrentHashMap.newKeySet();
 
   /// The service through which the workflow module offers work for a warm-up.
   public interface Work {

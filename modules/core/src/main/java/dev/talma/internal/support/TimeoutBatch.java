@@ -31,8 +31,14 @@ public final class TimeoutBatch implements Runnable {
   ///
   /// @param nanos about how far away the deadline is
   public static Cancellable schedule(TimeSource time, long deadline, long nanos, Runnable task) {
-    if (!takes(time, nanos)) {
-      return time.schedule(Duration.ofNanos(nanos), task);
+    Cancellable joined = tryJoin(time, deadline, nanos, task);
+    return joined != null ? joined : time.schedule(Duration.ofNanos(nanos), task);
+  }
+
+  /// As [#schedule], but returns null if the timeout is too short for a batch, or has another clock.
+  static @Nullable Cancellable tryJoin(TimeSource time, long deadline, long nanos, Runnable task) {
+    if (time != RuntimeTimers.SHARED || nanos < SHORTEST_NANOS) {
+      return null;
     }
     var timeout = new Timeout(deadline, task);
     for (TimeoutBatch batch = current; batch == null || !batch.add(timeout); ) {
@@ -41,10 +47,6 @@ public final class TimeoutBatch implements Runnable {
       current = batch;
     }
     return timeout;
-  }
-
-  static boolean takes(TimeSource time, long nanos) {
-    return time == RuntimeTimers.SHARED && nanos >= SHORTEST_NANOS;
   }
 
   private boolean add(Timeout timeout) {

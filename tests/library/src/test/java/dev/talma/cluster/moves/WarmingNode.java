@@ -14,7 +14,6 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
-import dev.talma.jdbc.WarmUpTimeout;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import java.io.IOException;

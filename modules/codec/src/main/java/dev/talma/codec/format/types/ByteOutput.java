@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import dev.talma.plumbing.Utf16Surrogates;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

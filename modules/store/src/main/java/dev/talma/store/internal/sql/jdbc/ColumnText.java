@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql.jdbc;
 
+import dev.talma.plumbing.Utf16Surrogates;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -81,7 +82,7 @@ public final class ColumnText {
     int length = name.length();
     for (int i = 0; i < length; i++) {
       char c = name.charAt(i);
-      if (c != '\\' && c != 0 && !isHalf(name, i)) {
+      if (c != '\\' && c != 0 && !Utf16Surrogates.isHalf(name, i)) {
         if (escaped != null) {
           escaped.append(c);
         }
@@ -131,15 +132,5 @@ public final class ColumnText {
       case 'u' -> Character.toString(Integer.parseInt(code.substring(1), 16));
       default -> code;
     };
-  }
-
-  /// {@return whether a character is half of a surrogate pair whose other half is missing}
-  public static boolean isHalf(String text, int index) {
-    char c = text.charAt(index);
-    if (Character.isHighSurrogate(c)) {
-      return index + 1 == text.length() || !Character.isLowSurrogate(text.charAt(index + 1));
-    }
-    return Character.isLowSurrogate(c)
-        && (index == 0 || !Character.isHighSurrogate(text.charAt(index - 1)));
   }
 }
