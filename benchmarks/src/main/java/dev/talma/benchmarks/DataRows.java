@@ -48,7 +48,8 @@ final class DataRows {
   }
 
   private static Row events() {
-    var job = new Job.Probe(EventsProbe.class.getName(), List.of(), List.of());
+    var job =
+        new Job.Probe(EventsProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(5));
     return new Row(
         "durable-events",
         "changes with one event each on PostgreSQL, and a projection, beside Pekko's journal",

@@ -1,6 +1,6 @@
 package dev.talma.benchmarks.durable;
 
-import java.lang.management.ManagementFactory;
+import dev.talma.benchmarks.CompilerWait;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ public final class DurableProbe {
   /// On two busy cores, the JVM needs this many rounds to compile the code of the actors.
   static final int WARMUPS = 10;
 
-  private static final int MAX_WARMUPS = 3 * WARMUPS;
+  private static final CompilerWait WARM_UP = new CompilerWait(2, 3 * WARMUPS, 0.1);
 
   private DurableProbe() {}
 
@@ -61,7 +61,11 @@ public final class DurableProbe {
         var talma = new TalmaAccounts(store)) {
       var sides = new ArrayList<>(others);
       sides.add(new Actors("events", talma));
-      runUntilCompiled(sides);
+      WARM_UP.run(() -> {
+        for (var side : sides) {
+          var _ = Callers.run(side.accounts, ROUND);
+        }
+      });
       for (int i = -2; i < rounds; i++) {
         for (var side : sides) {
           var result = Callers.run(side.accounts, ROUND);
@@ -71,20 +75,6 @@ public final class DurableProbe {
         }
         print(i, "groups", groups.run(ROUND));
         print(i, "single", single.run(ROUND));
-      }
-    }
-  }
-
-  /// Warms up until the JIT compiler rests, because its time would count as the work of the actors.
-  private static void runUntilCompiled(List<Actors> sides) throws InterruptedException {
-    var compiler = ManagementFactory.getCompilationMXBean();
-    for (int i = 0; i < MAX_WARMUPS; i++) {
-      long before = compiler.getTotalCompilationTime();
-      for (var side : sides) {
-        var _ = Callers.run(side.accounts, ROUND);
-      }
-      if (compiler.getTotalCompilationTime() - before < sides.size() * ROUND.toMillis() / 10) {
-        return;
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.benchmarks.CompilerWait;
 import dev.talma.durable.Event;
 import dev.talma.store.Projection;
 import java.sql.Connection;
@@ -26,6 +27,14 @@ public final class EventsProbe {
       insert into totals select name, sum(amount) from unnest(?::text[], ?::bigint[]) as e(name, amount) group by name
       on conflict (name) do update set amount = totals.amount + excluded.amount\
       """;
+
+  private static final CompilerWait WARM_UP =
+      new CompilerWait(DurableProbe.WARMUPS, 3 * DurableProbe.WARMUPS, 0.1);
+
+  private interface Round {
+    /// @param number negative during the warm-up
+    void run(int number) throws InterruptedException;
+  }
 
   record Deposit() implements Request<Deposit, Long> {}
 
@@ -69,14 +78,19 @@ public final class EventsProbe {
                   s.withStore(database.store())
                       .withTypes(unread, read, totals.actors())
                       .withAskTimeout(Duration.ofMinutes(1)))) {
-        for (int i = -DurableProbe.WARMUPS; i < Integer.parseInt(args[0]); i++) {
-          DurableProbe.print(i, "pekko-tuned", rate(pekko));
-          DurableProbe.print(i, "plain", rate(plain));
-          DurableProbe.print(i, "events", rate(accounts(system, unread)));
-          DurableProbe.print(i, "projected", rate(accounts(system, read)));
-          long end = System.nanoTime();
-          totals.awaitCurrent(system, Duration.ofMinutes(1));
-          DurableProbe.print(i, "behind", (System.nanoTime() - end) / 1e6);
+        Round round =
+            i -> {
+              DurableProbe.print(i, "pekko-tuned", rate(pekko));
+              DurableProbe.print(i, "plain", rate(plain));
+              DurableProbe.print(i, "events", rate(accounts(system, unread)));
+              DurableProbe.print(i, "projected", rate(accounts(system, read)));
+              long end = System.nanoTime();
+              totals.awaitCurrent(system, Duration.ofMinutes(1));
+              DurableProbe.print(i, "behind", (System.nanoTime() - end) / 1e6);
+            };
+        WARM_UP.run(() -> round.run(-1));
+        for (int i = 0; i < Integer.parseInt(args[0]); i++) {
+          round.run(i);
         }
         if (database.number("select sum(amount) from totals")
             != database.number("select count(*) from talma_event where type = 'read'")) {

@@ -1,8 +1,7 @@
 package dev.talma.benchmarks.durable;
 
-import java.lang.management.ManagementFactory;
+import dev.talma.benchmarks.CompilerWait;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -16,7 +15,7 @@ final class NewWorkflows implements Accounts {
   /// The length of a turn with one caller.
   static final Duration ONE = Duration.ofSeconds(1);
 
-  private static final int MOST_TURNS_TO_COMPILE = 30;
+  private static final CompilerWait WARM_UP = new CompilerWait(2, 30, 0.075);
 
   private final WorkflowEngine engine;
   private final AtomicLong names = new AtomicLong();
@@ -31,20 +30,13 @@ final class NewWorkflows implements Accounts {
     this.counts = new AtomicLongArray(callers);
   }
 
-  /// Warms up engines that share their code, in turns. On slow cores, the JIT compiler takes a minute,
-  /// and would count as the work of an engine.
-  static void runUntilCompiled(List<NewWorkflows> engines) throws InterruptedException {
-    var compiler = ManagementFactory.getCompilationMXBean();
-    for (int i = 0; i < MOST_TURNS_TO_COMPILE; i++) {
-      NewWorkflows next = engines.get(i % engines.size());
-      long before = compiler.getTotalCompilationTime();
-      var _ = Callers.run(next, CALLERS, MANY);
-      var _ = Callers.run(next, 1, ONE);
-      if (compiler.getTotalCompilationTime() - before < MANY.toMillis() / 10) {
-        break;
-      }
-    }
-    engines.forEach(NewWorkflows::rest);
+  /// Warms the engine up. On slow cores, the JIT compiler takes a minute.
+  void runUntilCompiled() throws InterruptedException {
+    WARM_UP.run(() -> {
+      var _ = Callers.run(this, CALLERS, MANY);
+      var _ = Callers.run(this, 1, ONE);
+    });
+    rest();
   }
 
   /// See [WorkflowEngine#rest()].

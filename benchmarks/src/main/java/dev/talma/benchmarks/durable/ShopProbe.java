@@ -2,9 +2,9 @@ package dev.talma.benchmarks.durable;
 
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
+import dev.talma.benchmarks.CompilerWait;
 import dev.talma.postgres.TcpProxy;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -96,19 +96,13 @@ public final class ShopProbe {
 
   private static void measure(PostgresDatabase database, List<Side> sides, int rounds)
       throws Exception {
-    var compiler = ManagementFactory.getCompilationMXBean();
-    for (int i = 0; i < Integer.getInteger("talma.warmups", MAX_WARMUPS); i++) {
-      long compiled = compiler.getTotalCompilationTime();
-      long begin = System.nanoTime();
-      for (Side side : sides) {
-        side.measure(-1);
-      }
-      database.analyze(); // without statistics, plans for empty tables can stay
-      long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-      if (compiler.getTotalCompilationTime() - compiled < millis / 10) {
-        break; // the JIT compiler no longer counts as the work of an engine
-      }
-    }
+    new CompilerWait(2, Integer.getInteger("talma.warmups", MAX_WARMUPS), 0.1)
+        .run(() -> {
+          for (Side side : sides) {
+            side.measure(-1);
+          }
+          database.analyze(); // without statistics, plans for empty tables can stay
+        });
     for (int round = 0; round < rounds; round++) {
       for (Side side : round % 2 == 0 ? sides : sides.reversed()) {
         side.measure(round);

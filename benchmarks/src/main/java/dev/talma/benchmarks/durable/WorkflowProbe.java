@@ -42,7 +42,7 @@ public final class WorkflowProbe {
         if (i == -WARMUPS) {
           database.analyze(); // without statistics, plans for empty tables can stay
           for (Side side : sides) {
-            NewWorkflows.runUntilCompiled(List.of(side.workflows));
+            side.workflows.runUntilCompiled();
           }
           database.analyze();
         }

@@ -1,16 +1,14 @@
 package dev.talma.benchmarks.workload;
 
 import com.sun.management.ThreadMXBean;
+import dev.talma.benchmarks.CompilerWait;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.Callable;
 
 /// Times batches of operations for a probe, and prints the samples.
 final class Rounds {
   private static final long WARM_UP_NANOS = 500_000_000;
-  private static final int MAX_WARM_UPS = 16;
-
-  /// The JIT compiler rests if it works for less than this during a warm-up.
-  private static final long RESTING_MILLIS = 25;
+  private static final CompilerWait WARM_UP = new CompilerWait(2, 16, 0.05);
 
   private static final long ROUND_NANOS = 100_000_000;
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -43,7 +41,7 @@ final class Rounds {
   /// In each round, prints `sample KEY N` with the time of an operation, and `sample KEY-bytes N` with
   /// the bytes that all threads have allocated for it.
   void measureBatches(String key, int nanosPerUnit, Callable<Batch> work) throws Exception {
-    warmUp(work);
+    WARM_UP.run(() -> repeat(work, WARM_UP_NANOS));
     for (int round = 0; round < rounds; round++) {
       long before = THREADS.getTotalThreadAllocatedBytes();
       Batch sum = repeat(work, ROUND_NANOS);
@@ -51,17 +49,6 @@ final class Rounds {
       System.out.println(
           "sample " + key + " " + (double) sum.nanos / nanosPerUnit / sum.operations);
       System.out.println("sample " + key + "-bytes " + bytes / sum.operations);
-    }
-  }
-
-  private static void warmUp(Callable<Batch> work) throws Exception {
-    var compiler = ManagementFactory.getCompilationMXBean();
-    for (int count = 1; count <= MAX_WARM_UPS; count++) {
-      long before = compiler.getTotalCompilationTime();
-      Batch _ = repeat(work, WARM_UP_NANOS);
-      if (count > 1 && compiler.getTotalCompilationTime() - before < RESTING_MILLIS) {
-        return;
-      }
     }
   }
 
