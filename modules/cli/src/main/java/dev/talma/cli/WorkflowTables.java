@@ -100,7 +100,7 @@ final class WorkflowTables {
     return new ResultFields()
         .and("kind", step.kind())
         .and("name", step.name().isEmpty() ? "(the first step)" : step.name())
-        .and("attempt", step.attempt())
+        .and("attempt", Optional.of(step.attempt()).filter(it -> it > 0))
         .and("begin", step.since())
         .and("millis", millisSince(step.since()));
   }

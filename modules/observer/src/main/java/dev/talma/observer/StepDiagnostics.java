@@ -81,7 +81,10 @@ record StepDiagnostics(WorkflowReader reader, List<LiveStep> running) {
         "slow_steps",
         steps,
         "has run for " + reader.running(first).age() / 1_000 + " s",
-        "The longest is attempt " + first.attempt() + place + ".",
+        "The longest is "
+            + (first.attempt() > 0 ? "attempt " + first.attempt() : "a retry")
+            + place
+            + ".",
         "Look at the service that it calls. The attempt is interrupted at the time limit of its Retry.");
   }
 

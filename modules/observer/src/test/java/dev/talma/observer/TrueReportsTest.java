@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A tool reports only a change as done, and states only the times that it knows.
@@ -70,12 +71,22 @@ class TrueReportsTest {
       }
       case "step" -> flow.run("store", _ -> store(), Retry.upTo(1).thenWaitForHelp());
       case "outage" -> flow.run("store", Retry.upTo(1), _ -> store());
+      case "failing undo" -> {
+        flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> store()));
+        flow.sleep("rest", Duration.ofDays(1));
+      }
       case "limit" -> flow.run("store", _ -> store(), StepOptions.limit(DAILY));
       case "parallel limit" ->
           flow.async("store", String.class, _ -> store(), StepOptions.limit(DAILY)).get();
       case "changed" -> {
         flow.run(isBroken ? "old" : "new", _ -> {});
         throw new IllegalStateException("coupon is null");
+      }
+      case "first" -> {
+        if (isBroken) {
+          throw new IllegalStateException("coupon is null");
+        }
+        flow.run("store", _ -> store());
       }
       case "parallel" ->
           flow.async("store", String.class, _ -> store(), Retry.upTo(1).thenWaitForHelp()).get();
@@ -85,7 +96,10 @@ class TrueReportsTest {
             "charge",
             _ -> {},
             StepOptions.undo((_, _) -> {
-              throw new WorkflowFailedException("no refund");
+              if (isBroken) {
+                throw new WorkflowFailedException("no refund");
+              }
+              store();
             }));
         flow.sleep("rest", Duration.ofDays(1));
       }
@@ -188,9 +202,9 @@ class TrueReportsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void stepAfterARepairAndACrashHasNoTime(boolean fails) {
-    start("bug", Phase.STUCK);
+  @CsvSource({"bug, false", "bug, true", "first, false"})
+  void stepAfterARepairAndACrashHasNoTime(String kind, boolean fails) {
+    start(kind, Phase.STUCK);
     time.advance(Duration.ofSeconds(20));
     repair();
     Await.until("the step has begun", () -> attempts.get() == 1);
@@ -218,21 +232,52 @@ class TrueReportsTest {
 
   @Test
   void skippedUndoKeepsItsTimesAndAttempts() {
-    start("undo", Phase.WAITING);
+    start("failing undo", Phase.WAITING);
     Instant began = time.now();
     assertTrue(CANCEL.carryOut(shop));
+    for (int failed = 1; failed < 5; failed++) {
+      int expected = failed;
+      Await.untilPasses(() ->
+          assertEquals(
+              List.of(expected), read().timeline().open().stream().map(Step::attempts).toList()));
+      time.advance(Duration.between(time.now(), read().status().until().orElseThrow()));
+    }
     await(Phase.STUCK);
     time.advance(Duration.ofSeconds(20));
-    int failed = read().timeline().open().getFirst().attempts();
+    assertEquals(5, read().timeline().open().getFirst().attempts());
     assertTrue(Intervention.skipUndo("order", "A", "charge", "ada").carryOut(shop));
-    Step undo =
-        read().timeline().steps().stream()
-            .filter(it -> it.outcome().equals("skipped"))
-            .findAny()
-            .orElseThrow();
+    Step undo = endedUndo();
+    assertEquals("skipped", undo.outcome());
     assertEquals(Optional.of(began), undo.begin());
-    assertEquals(Optional.of(20_000L), undo.millis());
-    assertEquals(failed, undo.attempts());
+    assertEquals(Optional.of(time.now().toEpochMilli() - began.toEpochMilli()), undo.millis());
+    assertEquals(5, undo.attempts());
+  }
+
+  private Step endedUndo() {
+    return read().timeline().steps().stream()
+        .filter(it -> it.kind().equals("undo") && it.name().equals("charge"))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void undoThatEndsItsAttemptsShowsNoCountOfThem(boolean isSkipped) {
+    start("undo", Phase.WAITING);
+    assertTrue(CANCEL.carryOut(shop));
+    await(Phase.STUCK);
+    assertEquals(0, read().timeline().open().getFirst().attempts());
+    if (isSkipped) {
+      assertTrue(Intervention.skipUndo("order", "A", "charge", "ada").carryOut(shop));
+    } else {
+      isBroken = false;
+      assertEquals(Optional.empty(), RETRY.attempt(shop));
+      awaitAttempt("charge");
+      assertEquals(0, LiveStep.running(shop).getFirst().attempt());
+    }
+    depot.complete(null);
+    await(Phase.CANCELLED);
+    assertEquals(0, endedUndo().attempts());
   }
 
   @ParameterizedTest

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /// A step that runs now, or keeps failing.
 ///
-/// @param attempt the number of the running attempt, or of the last failed one; from 1
+/// @param attempt the number of the running attempt, or of the last failed one; from 1. It is 0 if
+///   the number is not known
 /// @param since when the running attempt began, or the last one failed
 /// @param error the exception of the last failed attempt; may be the empty text
 /// @param runner the path of the actor that runs it; the empty text if that is not known
@@ -33,7 +34,7 @@ public record LiveStep(
   public static List<LiveStep> running(ActorSystem system) {
     return types(system)
         .flatMap(it -> it.running(system).stream())
-        .map(it -> of(it, it.step().attempts() + 1))
+        .map(it -> of(it, it.step().knownNextAttempt()))
         .sorted(Comparator.comparing(LiveStep::since))
         .toList();
   }

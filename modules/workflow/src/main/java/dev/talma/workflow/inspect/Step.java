@@ -113,7 +113,7 @@ public record Step(
         text(call.failure()),
         call.since(),
         Optional.empty(),
-        call.attempts(),
+        call.knownAttempts(),
         call.failure().flatMap(Failure::trace),
         keyOf(call));
   }
@@ -129,7 +129,7 @@ public record Step(
         call.since(),
         call.since()
             .flatMap(from -> end.map(to -> Math.max(0, Duration.between(from, to).toMillis()))),
-        call.attempts(),
+        call.knownAttempts(),
         call.failure().flatMap(Failure::trace),
         keyOf(call));
   }
@@ -153,13 +153,24 @@ public record Step(
         .isPresent();
   }
 
+  /// Whether this ended step has the start of its workflow as its beginning. A first step gets that
+  /// lower bound after a crash, also if the function was stuck before. The store cannot tell it from a
+  /// step that has begun in the millisecond of the start.
+  private boolean isFirstWithLowerBound(List<Entry> before) {
+    return millis.isPresent()
+        && begin.equals(Entry.endOfLastCall(before))
+        && Entry.callsIn(before) == 0;
+  }
+
   /// {@return this step, without its times if they come from a [lower bound][#isLowerBound]} The
   /// error is at most the duration, so a step of less than a second keeps them.
   Step after(List<Entry> before) {
     boolean isUnknown =
         Set.of("step", "ask", "undo").contains(kind)
             && millis.filter(it -> it < 1_000).isEmpty()
-            && begin.filter(it -> isLowerBound(it, before)).isPresent();
+            && begin
+                .filter(it -> isLowerBound(it, before) || isFirstWithLowerBound(before))
+                .isPresent();
     return isUnknown
         ? new Step(
             number,

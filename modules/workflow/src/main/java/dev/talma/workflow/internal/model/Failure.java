@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
 import dev.talma.plumbing.Causes;
+import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.WorkflowFailedException;
 import java.util.Objects;
@@ -99,6 +100,13 @@ public record Failure(String exception, String message, Optional<String> trace, 
   /// can have begun.
   public boolean isRejection() {
     return exception.equals(StepRejectedException.class.getName());
+  }
+
+  /// Whether the exception is one of Talma's classes that end the attempts of a call.
+  boolean endsAttempts() {
+    return exception.equals(WorkflowFailedException.class.getName())
+        || exception.equals(StepFailedException.class.getName())
+        || isRejection();
   }
 
   public Failure asFinal() {

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 ///
 /// @param begin the first attempt, or the begin of the wait, in milliseconds since 1970
 /// @param millis the time until the result, with the pauses between attempts
-/// @param attempts 0 for an entry that is no step, but see [Entry#pivot]
+/// @param attempts 0 for an entry that is no step, but see [Entry#pivot]. Also 0 for an undo whose
+///   attempts are not [known][Pending#knownAttempts()]
 @KnownAs("dev.talma.workflow.Timing")
 public record Timing(long begin, long millis, int attempts) {
   static final char SEPARATOR = 0x1f;
