@@ -26,6 +26,7 @@ public final class RuntimeProtocol implements SystemProtocol {
         WaitProbe.class,
         ProgressProbe.class,
         MovedTimer.class,
+        MovedTimer.WithValueKey.class,
         MovedTimeout.class,
         MovedTimeout.WithMessage.class);
   }

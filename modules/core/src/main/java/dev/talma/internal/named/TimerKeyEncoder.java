@@ -3,12 +3,17 @@ package dev.talma.internal.named;
 import dev.talma.ActorRef;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.AbstractActorRef;
+import dev.talma.internal.support.LossySerializationCheck;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes the key of a timer as a string that is the same on each node.
@@ -17,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// not get the key itself. It compares the string of a key that its code passes with the strings of
 /// the timers that have moved. Equal keys have the same string, and different keys have different
 /// strings.
+///
+/// A value without a short string of its own has the JSON with which a store would keep it. A key with such a
+/// part, or with an `Optional`, a set or a map, is a [value key][#isValueKey].
 public final class TimerKeyEncoder {
+  private static final String VALUE_KEY = "=";
+
   /// Stands for the key of a moved timer, until the actor's code uses that key.
   public record Moved(String text) {
     @Override
@@ -40,13 +50,30 @@ public final class TimerKeyEncoder {
           Optional.ofNullable(AbstractActorRef.of(ref).id())
               .flatMap(id -> parts(ActorId.class, List.of(id.type(), id.name())));
       case List<?> list -> parts(List.class, list);
+      case Optional<?> one ->
+          parts(Optional.class, one.stream().toList()).map(it -> asValueKey(it));
+      case Set<?> set -> unordered(Set.class, set.stream());
+      case Map<?, ?> map ->
+          unordered(
+              Map.class,
+              map.entrySet().stream().map(it -> Arrays.asList(it.getKey(), it.getValue())));
       case Record record -> components(record).flatMap(all -> parts(record.getClass(), all));
-      case Object value ->
-          isPlain(value) ? plain(value.getClass(), value.toString()) : Optional.empty();
+      case Object value when hasShortText(value) -> plain(value.getClass(), value.toString());
+      case Object value -> LossySerializationCheck.CODEC.textOfKey(value).map(it -> asValueKey(it));
     };
   }
 
-  private static boolean isPlain(Object value) {
+  /// Whether only a node that has `MovedTimer.WithValueKey` computes this string for a key.
+  public static boolean isValueKey(String text) {
+    return text.startsWith(VALUE_KEY);
+  }
+
+  private static String asValueKey(String text) {
+    return isValueKey(text) ? text : VALUE_KEY + text;
+  }
+
+  /// Nodes of several releases compare these strings, so this choice never changes.
+  private static boolean hasShortText(Object value) {
     String inPackage = value.getClass().getPackageName();
     return value instanceof String
         || value instanceof Boolean
@@ -62,15 +89,29 @@ public final class TimerKeyEncoder {
   }
 
   private static Optional<String> parts(Class<?> type, List<? extends @Nullable Object> parts) {
+    return texts(parts.stream())
+        .map(texts -> {
+          String text = type.getName() + texts;
+          return texts.stream().anyMatch(TimerKeyEncoder::isValueKey) ? asValueKey(text) : text;
+        });
+  }
+
+  /// Equal sets have another order in each JVM.
+  private static Optional<String> unordered(
+      Class<?> type, Stream<? extends @Nullable Object> parts) {
+    return texts(parts).map(texts -> asValueKey(type.getName() + texts.stream().sorted().toList()));
+  }
+
+  private static Optional<List<String>> texts(Stream<? extends @Nullable Object> parts) {
     List<String> texts = new ArrayList<>();
-    for (Object each : parts) {
-      Optional<String> text = text(each);
+    for (var each = parts.iterator(); each.hasNext(); ) {
+      Optional<String> text = text(each.next());
       if (text.isEmpty()) {
-        return text;
+        return Optional.empty();
       }
       texts.add(text.get());
     }
-    return Optional.of(type.getName() + texts);
+    return Optional.of(texts);
   }
 
   private static Optional<List<@Nullable Object>> components(Record record) {

@@ -14,7 +14,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /// Writes and reads the name or the content of a timeout as a text, such as `java.time.Duration:PT15M`.
-/// Stored timeouts and moving timeouts have the same texts.
+/// Stored timeouts and moving timeouts have the same texts, so their list of classes never changes. Any
+/// other value is written as JSON.
 public final class TimeoutValueFormat {
   private static final Map<String, Function<String, Object>> PARSERS =
       Map.of(

@@ -8,7 +8,9 @@ import dev.talma.otp.MachineInit;
 import dev.talma.otp.StateAndData;
 import dev.talma.otp.Transition;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +20,12 @@ final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
   enum Phase {
     ONLY
   }
+
+  /// The name of a timeout that has no short text.
+  private record Invoice(String word, Currency currency) {}
+
+  private static final Currency EURO = Currency.getInstance("EUR");
+  private static final LocalDate MAY_DAY = LocalDate.of(2027, 5, 1);
 
   private final PathCell cell;
 
@@ -57,6 +65,8 @@ final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
       case Event.Info<Word> info -> info.message();
       case Event.Internal<Word> internal -> internal.message();
       case Event.StateTimeout<Word> timeout -> Word.tell((String) timeout.content());
+      case Event.Timeout<Word>(Invoice name, LocalDate day) when day.equals(MAY_DAY) ->
+          Word.tell(name.word);
       case Event.Timeout<Word> timeout -> Word.tell((String) timeout.name());
       case Event.EventTimeout<Word> _ -> Word.tell("idle");
       case Event.Signal<Word> _ -> Word.tell("signal");
@@ -77,10 +87,15 @@ final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
     return actions;
   }
 
-  /// The word "free" is the state timeout, so that the cases use both kinds of timeouts.
+  /// The word "free" is the state timeout, so that the cases use both kinds of timeouts. The word
+  /// "overdue" has a record as its name, and a date as its content.
   private Action deadline(String word, Optional<Duration> time) {
     if (word.equals("free")) {
       return time.isPresent() ? stateTimeout(time.get(), word) : cancelStateTimeout();
+    }
+    if (word.equals("overdue")) {
+      var name = new Invoice(word, EURO);
+      return time.isPresent() ? timeout(name, time.get(), MAY_DAY) : cancelTimeout(name);
     }
     return time.isPresent() ? timeout(word, time.get()) : cancelTimeout(word);
   }

@@ -14,7 +14,9 @@ import static dev.talma.actors.paths.Word.ask;
 import static dev.talma.actors.paths.Word.tell;
 
 import dev.talma.ReplyTo;
+import java.util.Currency;
 import java.util.List;
+import java.util.Optional;
 
 /// The cases about deadlines and idle timeouts. [EffectCases] has each method that sets a timer.
 final class TimerCases {
@@ -33,6 +35,28 @@ final class TimerCases {
             .on("pay", actor -> actor.cancelDeadline("free"))
             .client(client -> client.ask("hold").ask("pay").waitAMinute().read())
             .sees("ok ok []"),
+        new PathCase("a deadline has a record as its name and a date as its content")
+            .only(path -> path.is(MACHINE))
+            .on("bill", actor -> actor.setDeadline("overdue", LATER))
+            .client(client -> client.ask("bill").waitAMinute().read().waitAMinute().read())
+            .sees("ok [] [overdue]"),
+        new PathCase("a deadline with a record as its name is cancelled")
+            .only(path -> path.is(MACHINE))
+            .on("bill", actor -> actor.setDeadline("overdue", SOON))
+            .on("pay", actor -> actor.cancelDeadline("overdue"))
+            .client(client -> client.ask("bill").ask("pay").waitAMinute().read())
+            .sees("ok ok []"),
+        new PathCase("one of two timers with a currency in their keys is cancelled")
+            .on(
+                "quote",
+                actor -> {
+                  actor.ctx.timers().start(quote("EUR"), tell("euro"), SOON);
+                  actor.ctx.timers().start(quote("USD"), tell("dollar"), SOON);
+                })
+            .on("accept", actor -> actor.ctx.timers().cancel(quote("EUR")))
+            .client(client -> client.ask("quote").ask("accept").waitAMinute().read())
+            .sees("ok ok [dollar]")
+            .but(NOT_STORED, "ok ok []"),
         new PathCase("a deadline of the start is cancelled")
             .only(path -> !path.is(RESTARTED) || path.is(MACHINE))
             .start(actor -> actor.setDeadline("expired", SOON))
@@ -171,6 +195,12 @@ final class TimerCases {
             .client(client -> client.ask("hold").waitAMinute().read())
             .sees("ok [free]")
             .orRefused(path -> !path.isDurable()));
+  }
+
+  private record Quote(Currency currency, Optional<String> branch) {}
+
+  private static Quote quote(String currency) {
+    return new Quote(Currency.getInstance(currency), Optional.empty());
   }
 
   private static void holdDespiteExceptions(Invocation actor) {

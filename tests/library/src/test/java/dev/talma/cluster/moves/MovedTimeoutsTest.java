@@ -50,7 +50,7 @@ class MovedTimeoutsTest {
     EXPIRY
   }
 
-  private record Stranger() {}
+  private record Stranger(Runnable callback) {}
 
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -86,7 +86,7 @@ class MovedTimeoutsTest {
                 reply);
         case "listen" -> keepStateAndData(eventTimeout(MINUTE.minusSeconds(1), Name.EXPIRY), reply);
         case "wait" -> keepStateAndData(timeout("asker", HALF, ctx().deferReply(call)));
-        case "stray" -> nextState("lost", reply, stateTimeout(MINUTE, new Stranger()));
+        case "stray" -> nextState("lost", reply, stateTimeout(MINUTE, new Stranger(() -> {})));
         case "read" -> keepStateAndData(reply);
         default -> nextState(call.what(), reply);
       };

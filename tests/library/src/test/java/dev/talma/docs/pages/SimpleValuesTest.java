@@ -12,7 +12,17 @@ import dev.talma.ExitReason;
 import dev.talma.codec.format.json.CodecCheck;
 import dev.talma.codec.format.types.JdkValues;
 import dev.talma.codec.format.types.Scalar;
+import dev.talma.internal.named.TimerKeyEncoder;
+import dev.talma.otp.Event;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.GenStateMachine;
+import dev.talma.otp.MachineInit;
+import dev.talma.otp.StateAndData;
+import dev.talma.otp.Transition;
 import dev.talma.plumbing.Values;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.TestActors;
+import dev.talma.testkit.TestSystem;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -37,15 +47,21 @@ import java.util.Currency;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The reference, core and the codec agree on the simple values.
 class SimpleValuesTest {
@@ -153,6 +169,71 @@ class SimpleValuesTest {
         .forEach(each -> assertEquals("parser", beginningWith(each).name()));
   }
 
+  /// For each number, sets a timeout with that sample as its content.
+  private static final class Machine extends GenStateMachine<Integer, String, Integer> {
+    private final List<String> seen;
+
+    Machine(List<String> seen) {
+      this.seen = seen;
+    }
+
+    @Override
+    protected MachineInit<String, Integer> init() {
+      return ok("open", 0);
+    }
+
+    @Override
+    protected Transition<String, Integer> handleEvent(
+        Event<Integer> event, String state, Integer data) {
+      return switch (event) {
+        case Event.Info<Integer>(Integer number) ->
+            keepStateAndData(timeout(number, Duration.ofMinutes(1), SAMPLES.get(number)));
+        case Event.Timeout<Integer>(_, Object content) -> {
+          seen.add(content.getClass() + " " + content);
+          yield keepStateAndData();
+        }
+        default -> unexpected(event);
+      };
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("C-73")
+  void timeoutWithEachValueMovesAndIsStored(boolean isDurable) {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    ActorType<Integer> machines =
+        ActorType.of("machine", Integer.class, () -> GenServer.actor(() -> new Machine(seen)))
+            .withGenericState(StateAndData.class, String.class, Integer.class);
+    ActorType<Integer> type = TestActors.moving(isDurable ? machines.durable() : machines);
+    try (var system =
+        TestSystem.create(
+            "values",
+            t ->
+                t.withVirtualTime()
+                    .withSystem(s -> s.withStore(new MemoryStore()).withTypes(type)))) {
+      var machine = system.actor(type, "1");
+      IntStream.range(0, SAMPLES.size()).forEach(machine::send);
+      system.advance(Duration.ofMinutes(2));
+    }
+    assertEquals(
+        SAMPLES.stream().map(it -> it.getClass() + " " + it).sorted().toList(),
+        seen.stream().sorted().toList());
+  }
+
+  @Test
+  void eachValueThatEqualsItsCopyIsADifferentKey() {
+    var codec = new CodecCheck();
+    Set<String> texts = new TreeSet<>();
+    for (Object each : SAMPLES) {
+      Object copy = codec.transfer(Values.declaredClass(each)).orElseThrow().sent(each);
+      Optional<String> text = TimerKeyEncoder.text(each);
+      assertEquals(copy.equals(each), text.isPresent(), each::toString);
+      assertEquals(text, TimerKeyEncoder.text(copy));
+      text.ifPresent(it -> assertTrue(texts.add(it), it));
+    }
+  }
+
   @Test
   void copyOfAMessageKeepsEachValue() {
     var message = new Holder(SAMPLES);
@@ -163,10 +244,7 @@ class SimpleValuesTest {
   @SuppressWarnings("JavaUtilDate") // it stands for the mutable classes of the JDK
   void mutableValuesAreNeitherSimpleNorFixed() {
     for (Object each :
-        List.of(
-            new Date(),
-            new int[0],
-            Collections.unmodifiableList(new ArrayList<>()))) {
+        List.of(new Date(), new int[0], Collections.unmodifiableList(new ArrayList<>()))) {
       assertFalse(
           Values.isSimple(each.getClass()) || Values.isFixed(each), each.getClass()::getName);
       assertThrows(IllegalArgumentException.class, () -> beginningWith(each));

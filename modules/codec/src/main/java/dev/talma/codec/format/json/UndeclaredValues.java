@@ -2,85 +2,56 @@ package dev.talma.codec.format.json;
 
 import dev.talma.ActorType;
 import dev.talma.codec.format.json.JsonNode.Fields;
-import dev.talma.codec.format.json.JsonNode.Text;
-import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.TypeNormalizer;
 import dev.talma.durable.References;
 import dev.talma.spi.PlainText;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Converts values whose classes no actor type declares, such as the content of a timeout. So each value
-/// has the name of its class: `{"content":{"class":"shop.Hold","value":{"cents":5}}}`.
-///
-/// No schema knows these classes. So the read of a value rejects a possible rename of its fields, and a
-/// renamed class is found by its `@KnownAs`.
+/// Stores values whose classes no actor type declares, such as the content of a timeout, each in
+/// [the form][UndeclaredValueFormat] that names its class: `{"content":{"class":"shop.Hold","value":…}}`.
+/// A renamed class is found by its `@KnownAs`.
 ///
 /// *Threading*: any thread.
 public final class UndeclaredValues {
-  private static final String CLASS = "class";
-  private static final String VALUE = "value";
-
   private final ActorType<?> owner;
   private final ActorJsonCodec declared;
-  private final References references;
-  private final Map<Class<?>, Codec> codecs = new ConcurrentHashMap<>();
-
-  private record Codec(ActorJsonCodec.Kind values, SchemaHistory history) {}
+  private final UndeclaredValueFormat format;
 
   /// @param declared the codec for the state and the messages of the owner
   public UndeclaredValues(ActorType<?> owner, ActorJsonCodec declared, References references) {
     this.owner = owner;
     this.declared = declared;
-    this.references = references;
+    this.format = new UndeclaredValueFormat(type -> new ActorJsonCodec(owner, type, references));
   }
 
   /// See [dev.talma.durable.Translator#writeValues].
   public String write(Map<String, Object> values) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
-    values.forEach((role, value) -> {
-      Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-      Map<String, JsonNode> fields = new LinkedHashMap<>();
-      fields.put(CLASS, new Text(TypeNormalizer.name(type)));
-      fields.put(VALUE, JsonText.parse(codec(type).values.write(value)));
-      all.put(role, new Fields(fields));
-    });
-    return line(new Fields(all));
+    values.forEach((role, value) -> all.put(role, format.write(value)));
+    return UndeclaredValueFormat.line(new Fields(all));
   }
 
   /// See [dev.talma.durable.Translator#readValues].
   public Map<String, Object> read(String text) {
     Map<String, Object> values = new LinkedHashMap<>();
     SchemaCompatibility.fields(JsonText.parse(text))
-        .forEach((role, value) -> values.put(role, read(SchemaCompatibility.fields(value))));
+        .forEach((role, value) -> values.put(role, format.read(value, this::require)));
     return values;
   }
 
-  private Object read(Map<String, JsonNode> fields) {
-    String name = SchemaCompatibility.get(fields, CLASS) instanceof Text(String it) ? it : "";
-    Codec codec;
-    try {
-      codec = codec(find(name).orElseThrow(() -> missing(name)));
-    } catch (IllegalArgumentException e) {
-      throw new MalformedException(String.valueOf(e.getMessage()), e);
-    }
-    return codec.values.load(line(SchemaCompatibility.get(fields, VALUE)), codec.history).state();
+  /// See [dev.talma.durable.Translator#copyValue].
+  public Object copy(Object value) {
+    return format.copy(value);
   }
 
-  /// See [dev.talma.durable.Translator#copyValue]. A value of a class without a codec was neither written
-  /// nor read, and so is a simple one.
-  public Object copy(Object value) {
-    Codec codec = codecs.get(value.getClass());
-    return codec == null ? value : codec.values.copy(value);
+  private Class<?> require(String name) {
+    return find(name).orElseThrow(() -> missing(name));
   }
 
   private MalformedException missing(String name) {
@@ -130,29 +101,5 @@ public final class UndeclaredValues {
     } catch (ClassNotFoundException _) {
       return Optional.empty();
     }
-  }
-
-  private Codec codec(Class<?> type) {
-    return codecs.computeIfAbsent(type, this::newCodec);
-  }
-
-  /// A name in the store must not make Jackson call the setters of an arbitrary class.
-  private Codec newCodec(Class<?> type) {
-    if (type.isArray()
-        || (new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the value")
-                instanceof JavaType.ConvertedType converted
-            && converted.conversion().isJson)) {
-      throw new IllegalArgumentException(type.getName() + " is no record. Put it into a record");
-    }
-    List<String> unclear = new CodecCheck().check(type, "the value", true);
-    if (!unclear.isEmpty()) {
-      throw new IllegalArgumentException(unclear.getFirst());
-    }
-    var json = new ActorJsonCodec(owner, type, references);
-    return new Codec(json.states().orElseThrow(), json.history(List.of()));
-  }
-
-  private static String line(JsonNode node) {
-    return JsonText.write(out -> JsonText.write(node, out));
   }
 }
