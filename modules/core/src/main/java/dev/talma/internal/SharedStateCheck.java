@@ -35,18 +35,18 @@ public final class SharedStateCheck {
 
   /// Called when a named actor in memory begins with its initial state.
   void begin(ActorRuntime<?> cell, Object state) {
-    List<Object> objects = MutablePart.in(state);
-    if (objects.isEmpty()) {
+    List<MutablePart> parts = MutablePart.in(state);
+    if (parts.isEmpty()) {
       return;
     }
     ActorId id = Objects.requireNonNull(cell.id());
     var own = new WeakReference<>(cell.resources());
     Deque<Start> recent = recentByType.computeIfAbsent(id.type(), _ -> new ArrayDeque<>());
     synchronized (recent) {
-      for (Object each : objects) {
+      for (MutablePart each : parts) {
         Start first = remove(recent, each);
         if (first == null) {
-          first = new Start(new MutablePart(each), id.name(), own);
+          first = new Start(each, id.name(), own);
         } else if (first.name.equals(id.name())) {
           first = new Start(first.part, id.name(), own);
         }
@@ -66,10 +66,10 @@ public final class SharedStateCheck {
     }
   }
 
-  private static @Nullable Start remove(Deque<Start> recent, Object object) {
+  private static @Nullable Start remove(Deque<Start> recent, MutablePart part) {
     for (var starts = recent.iterator(); starts.hasNext(); ) {
       Start each = starts.next();
-      if (each.part.is(object)) {
+      if (each.part.isSameObject(part)) {
         starts.remove();
         return each;
       }
@@ -92,8 +92,9 @@ public final class SharedStateCheck {
         && parts != null
         && parts.stream().anyMatch(it -> it.changedClass().isPresent())) {
       Supplier<?> source = has.stateSource;
-      List<Object> held = source == null ? List.of() : MutablePart.in(source.get());
-      has.sharedParts = parts.stream().filter(it -> held.stream().anyMatch(it::is)).toList();
+      List<MutablePart> held = source == null ? List.of() : MutablePart.in(source.get());
+      has.sharedParts =
+          parts.stream().filter(it -> held.stream().anyMatch(it::isSameObject)).toList();
       requireUnchanged(cell);
     }
   }

@@ -11,11 +11,17 @@ import dev.talma.testkit.TestSystem;
 import java.time.LocalDate;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Two names in memory never see each other's changes of their initial state.
@@ -44,6 +51,79 @@ class SharedInitialStateTest {
   static final class CartBean {
     final List<String> items = new ArrayList<>();
     final AtomicInteger version = new AtomicInteger();
+  }
+
+  static final class WithSetter {
+    private int total;
+
+    void setTotal(int total) {
+      this.total = total;
+    }
+  }
+
+  static final class WithGetter {
+    private final List<String> items = new ArrayList<>();
+
+    List<String> getItems() {
+      return items;
+    }
+  }
+
+  static final class WithField {
+    public int total;
+  }
+
+  /// Computes its text at the first call.
+  static final class Lazy {
+    private String text;
+
+    String getText() {
+      if (text == null) {
+        text = "tea";
+      }
+      return text;
+    }
+  }
+
+  static final class Outbox {
+    private final List<String> sent = new ArrayList<>();
+
+    synchronized void send() {
+      sent.add("mail");
+    }
+
+    synchronized List<String> getSent() {
+      return List.copyOf(sent);
+    }
+  }
+
+  /// Counts how many elements the check reads.
+  static final class CountingList extends ArrayList<Integer> {
+    private static final long serialVersionUID = 1L;
+    private final transient AtomicInteger reads;
+
+    CountingList(AtomicInteger reads) {
+      super(Collections.nCopies(500, 1));
+      this.reads = reads;
+    }
+
+    @Override
+    public Iterator<Integer> iterator() {
+      return stream().peek(_ -> reads.incrementAndGet()).iterator();
+    }
+  }
+
+  /// A part of a constant, and a change of it.
+  record Shared<T>(T part, Consumer<T> change) {
+    int apply() {
+      change.accept(part);
+      return 0;
+    }
+
+    @Override
+    public String toString() {
+      return part.getClass().getSimpleName();
+    }
   }
 
   enum Call implements Request<Call, String> {
@@ -138,10 +218,66 @@ class SharedInitialStateTest {
     assertThrows(AskException.class, () -> system.actor(type, "bob").ask(Call.READ));
   }
 
+  static Stream<Shared<?>> data() {
+    return Stream.of(
+        new Shared<>(new ConcurrentHashMap<String, Integer>(), it -> it.put("tea", 1)),
+        new Shared<>(new ConcurrentSkipListSet<String>(), it -> it.add("tea")),
+        new Shared<>(new CopyOnWriteArrayList<String>(), it -> it.add("tea")),
+        new Shared<>(
+            Collections.synchronizedMap(new HashMap<String, Integer>()), it -> it.put("tea", 1)),
+        new Shared<>(new WithSetter(), it -> it.setTotal(it.total + 1)),
+        new Shared<>(new WithGetter(), it -> it.getItems().add("tea")),
+        new Shared<>(new WithField(), it -> it.total++),
+        new Shared<>(new long[1_000_000], it -> it[999]++));
+  }
+
+  @ParameterizedTest
+  @MethodSource("data")
+  @Tag("N-17")
+  void changedDataWithinAConstantRecordAreFound(Shared<?> shared) {
+    var type = sharing(Holder.class, new Holder(shared.part), _ -> shared.apply());
+    assertEquals("0", system.actor(type, "ada").ask(Call.ADD_IN_PLACE));
+    String why =
+        assertThrows(AskException.class, () -> system.actor(type, "bob").ask(Call.READ))
+            .getMessage();
+    assertTrue(why.contains("which was changed in place"), why);
+  }
+
+  static Stream<Shared<?>> services() {
+    return Stream.of(
+        new Shared<>(new Prices(), Prices::lookUp),
+        new Shared<>(new Lazy(), it -> assertEquals("tea", it.getText())),
+        new Shared<>(new Outbox(), Outbox::send),
+        new Shared<>(new LinkedBlockingQueue<String>(), it -> it.add("job")),
+        new Shared<>(new AtomicInteger(), AtomicInteger::incrementAndGet),
+        new Shared<>(
+            new ConcurrentHashMap<>(Map.of("tea", 1)), it -> assertEquals(1, it.get("tea"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("services")
+  @Tag("N-17")
+  void servicesAndUnchangedMapsMayBeShared(Shared<?> shared) {
+    var type = sharing(Holder.class, new Holder(shared.part), _ -> shared.apply());
+    Stream.of("ada", "bob", "ada")
+        .forEach(it -> assertEquals("0", system.actor(type, it).ask(Call.READ)));
+  }
+
   @Test
   @Tag("N-17")
-  void concurrentMapsAndConstantViewsMayBeShared() {
-    Map<Integer, Integer> cache = new ConcurrentHashMap<>();
+  void checksOfAMessageReadAFixedNumberOfElements() {
+    var reads = new AtomicInteger();
+    var table = Stream.generate(() -> new CountingList(reads)).limit(90).toList();
+    var type = sharing(Holder.class, new Holder(table), _ -> reads.getAndSet(0));
+    Stream.of("ada", "bob", "bob").forEach(it -> system.actor(type, it).ask(Call.READ));
+    // The message is checked before it is handled, at its reply, and at its end.
+    int perMessage = Integer.parseInt(system.actor(type, "bob").ask(Call.READ));
+    assertTrue(perMessage > 0 && perMessage <= 3 * 1000, () -> perMessage + " elements");
+  }
+
+  @Test
+  @Tag("N-17")
+  void constantViewsMayBeShared() {
     List<LocalDate> days =
         new AbstractList<>() {
           @Override
@@ -154,11 +290,12 @@ class SharedInitialStateTest {
             return 3;
           }
         };
+    var calls = new AtomicInteger();
     var type =
         sharing(
             Holder.class,
-            new Holder(List.of(cache, days, Map.of("a", 1).entrySet())),
-            _ -> cache.merge(0, 1, Integer::sum));
+            new Holder(List.of(days, Map.of("a", 1).entrySet())),
+            _ -> calls.incrementAndGet());
     assertEquals(
         List.of("1", "2", "3"),
         Stream.of("ada", "bob", "ada").map(it -> system.actor(type, it).ask(Call.READ)).toList());
