@@ -67,6 +67,11 @@ public interface EffectGate {
     return false;
   }
 
+  /// {@return what an actor in memory gets for a message of this gate's actor} Only that actor calls this.
+  default Object sharedCopy(Object message) {
+    return message;
+  }
+
   /// {@return the object that has to know of the actor's units of work} Any thread may call this.
   CommitHooks durable();
 

@@ -3,13 +3,17 @@ package dev.talma.codec.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import dev.talma.ActorType;
 import dev.talma.codec.Converters;
+import dev.talma.codec.format.copy.Copier;
+import dev.talma.codec.format.copy.Copiers;
 import dev.talma.codec.format.copy.ExactCopier;
 import dev.talma.codec.format.types.JacksonSwitch;
+import dev.talma.codec.format.types.TypeGraphWalker;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +58,24 @@ class ExactCopierTest {
   record Growing(List<String> items) {
     Growing {
       items.add("more");
+    }
+  }
+
+  record Module(String name, List<Module> needs) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // an array is the usual large part
+  record Picture(String from, byte[] jpeg, int size) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // as above
+  record Guarded(byte[] bytes) {
+    Guarded {
+      bytes = bytes.clone();
+    }
+  }
+
+  record Tagging(List<Batch<String>> lines) {
+    Tagging {
+      lines.forEach(line -> line.items.add("tag"));
     }
   }
 
@@ -125,6 +148,120 @@ class ExactCopierTest {
     var line = new Line("tea", Optional.of(5L));
     var bill = new Bill(List.of(line), Map.of("tea", line));
     assertSame(bill, copier.apply(bill));
+  }
+
+  /// {@return a graph of 73 modules, with 3^24 paths}
+  private static Module graph(UnaryOperator<List<Module>> lists) {
+    List<Module> layer = lists.apply(List.of());
+    for (int i = 0; i < 24; i++) {
+      layer =
+          lists.apply(
+              List.of(
+                  new Module("api", layer), new Module("core", layer), new Module("db", layer)));
+    }
+    return new Module("app", layer);
+  }
+
+  @Test
+  @Tag("DU-65")
+  void copyOfAGraphTakesEachObjectOnce() {
+    Module fixed = graph(List::copyOf);
+    assertTrue(fixed == received(fixed)); // a failed assertSame would print each path
+
+    Module sent = graph(ArrayList::new);
+    for (Module copy = received(sent); !sent.needs.isEmpty(); sent = sent.needs.getFirst()) {
+      assertTrue(copy.needs != sent.needs);
+      assertTrue(copy.needs.getFirst().needs == copy.needs.getLast().needs);
+      copy = copy.needs.getFirst();
+    }
+  }
+
+  @Test
+  @Tag("DU-65")
+  void copyOfADeclaredGraphTakesEachRecordOnce() {
+    Copier declared =
+        Copiers.ofWhole(
+            new TypeGraphWalker(UnaryOperator.identity(), false).type(Module.class, "the reply"));
+    Module fixed = graph(List::copyOf);
+    assertTrue(fixed == declared.copy(fixed, null, new Copier.Pass()));
+    Module mutable = graph(ArrayList::new);
+    assertTrue(mutable != declared.copy(mutable, null, new Copier.Pass()));
+  }
+
+  @Test
+  @Tag("DU-65")
+  void onlyTheObjectsOnACyclePassAsTheyAre() {
+    var folder = new Module("folder", new ArrayList<>());
+    for (int i = 0; i < 50_000; i++) {
+      folder.needs.add(new Module("file", List.of(folder)));
+    }
+    var beside = new ArrayList<>(List.of("tea"));
+    List<Object> copies = received(List.of(folder, beside, folder.needs.getLast()));
+    assertTrue(folder == copies.getFirst());
+    assertNotSame(beside, copies.get(1));
+    assertTrue(folder.needs.getLast() == copies.getLast());
+  }
+
+  @Test
+  @Tag("DU-65")
+  void constructorThatChangesANestedPartIsNoticed() {
+    var sent = new Tagging(List.of(new Batch<>("tea", new ArrayList<>())));
+    assertSame(sent, received(sent));
+  }
+
+  @Test
+  @Tag("DU-65")
+  void messagesShareTheCopyOfEachUnchangedPart() {
+    declareBeans();
+    UnaryOperator<Object> sharing = copier.sharing();
+    List<Object> parts =
+        List.of(
+            new Picture("ada", new byte[3], 1000),
+            new Guarded(new byte[3]),
+            new HashMap<>(Map.of("tea", new ArrayList<>())),
+            Optional.of(new int[2][2]),
+            new Order());
+    List<Object> first = parts.stream().map(sharing).toList();
+    for (int i = 0; i < parts.size(); i++) {
+      assertNotSame(parts.get(i), first.get(i));
+      assertSame(
+          first.get(i), ((Batch<?>) sharing.apply(new Batch<>(parts.get(i), List.of()))).part);
+      assertNotSame(first.get(i), copier.sharing().apply(parts.get(i)));
+    }
+  }
+
+  @Test
+  @Tag("DU-65")
+  void changedPartGetsANewCopyInEachObjectAroundIt() {
+    declareBeans();
+    UnaryOperator<Object> sharing = copier.sharing();
+    var picture = new Picture("ada", new byte[1], 1);
+    var guarded = new Guarded(new byte[1]);
+    var order = new Order();
+    var sinks = new ArrayList<Object>(List.of(new Cursor()));
+    IdentityHashMap<Object, Runnable> changes = new IdentityHashMap<>();
+    changes.put(picture, () -> picture.jpeg[0]++);
+    changes.put(guarded, () -> guarded.bytes[0]++);
+    changes.put(order, () -> order.totals.put("tea", 1));
+    changes.put(sinks, () -> sinks.set(0, new Cursor()));
+    changes.forEach((part, change) -> {
+      var message = new Batch<>(Optional.of(part), List.of());
+      Object before = sharing.apply(message);
+      change.run();
+      Object changed = sharing.apply(part); // so the part alone has a current copy again
+      var after = (Batch<?>) sharing.apply(message);
+      assertNotSame(before, after);
+      assertSame(changed, ((Optional<?>) after.part).orElseThrow());
+    });
+  }
+
+  @Test
+  @Tag("DU-65")
+  void copyThatItsReceiverHasChangedIsNotSharedAgain() {
+    UnaryOperator<Object> sharing = copier.sharing();
+    var sent = new Batch<>("job", new ArrayList<>(List.of("tea")));
+    ((Batch<?>) sharing.apply(sent)).items.clear();
+    assertEquals(sent, sharing.apply(sent));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class PathCell {
   // What a program would keep in fields.
   final AtomicBoolean hasFailed = new AtomicBoolean();
   final Bag constant;
+  final Bag concurrentConstant = new Bag.Mutable(new CopyOnWriteArrayList<>());
   volatile ReplyTo<Bag> asker;
   volatile Stash<Word> stash;
   volatile ActorRef<String> adapter;

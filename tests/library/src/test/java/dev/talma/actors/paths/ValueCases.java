@@ -43,6 +43,27 @@ final class ValueCases {
             .client(client -> client.ask("a").readTwin())
             .sees("ok []")
             .orRefused(ExecutionPath::hasMutableState),
+        new PathCase("two names begin with one concurrent list")
+            .only(path -> path.is(NAMED, DURABLE) && !path.savesItself())
+            .start(actor -> actor.state = actor.cell.concurrentConstant)
+            .client(client -> client.ask("a").readTwin())
+            .sees("ok []")
+            .orRefused(path -> !path.isDurable()),
+        new PathCase("a buffer is sent, extended, and sent again")
+            .withEachKind()
+            .only(path -> path.isDurable() || path.isInCluster())
+            .on(
+                "flush",
+                withBuffer((actor, buffer) -> {
+                  actor.ctx.ask(
+                      actor.peer(), new Word.Ask("first", buffer), _ -> Word.tell("done"));
+                  actor.ctx.ask(
+                      actor.peer(),
+                      new Word.Ask("second", buffer.plus("b")),
+                      _ -> Word.tell("done"));
+                }))
+            .client(client -> client.ask("flush"))
+            .sees("ok peer:first[a] peer:second[a, b]"),
         new PathCase("a buffer is sent and cleared")
             .withEachKind()
             .only(path -> path.isDurable() || path.isInCluster())

@@ -1,6 +1,7 @@
 package dev.talma.durable.classes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -19,9 +20,12 @@ import dev.talma.streams.TopicType;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A message to or from a durable actor is copied at each call that can hand it over.
@@ -137,6 +142,33 @@ class CopiesAtTheCallTest {
 
   private static Batch batch() {
     return new Batch(new ArrayList<>(List.of("tea")));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SPAWNED", "DURABLE"})
+  @Tag("DU-65")
+  void onlyReceiversInMemoryShareACopyAndOnlyWithinOneHandler(Receiver receiver) {
+    List<ActorRef<Batch>> all =
+        Stream.of("1", "2")
+            .map(name ->
+                receiver == Receiver.SPAWNED
+                    ? system.spawn(GenServer.actor(Ledger::new))
+                    : system.actor(durable, name))
+            .toList();
+    Batch batch = batch();
+    Consumer<Context<Batch>> broadcast =
+        _ ->
+            all.forEach(to -> {
+              var _ = to.askAsync(batch);
+            });
+    runIn(durableSenders, broadcast);
+    runIn(durableSenders, broadcast);
+
+    assertEquals(Collections.nCopies(4, batch), List.copyOf(received));
+    Set<Object> lists = Collections.newSetFromMap(new IdentityHashMap<>());
+    received.forEach(it -> lists.add(it.items));
+    assertFalse(lists.contains(batch.items));
+    assertEquals(receiver == Receiver.SPAWNED ? 2 : 4, lists.size());
   }
 
   static Stream<Arguments> calls() {

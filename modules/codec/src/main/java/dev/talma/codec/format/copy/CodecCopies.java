@@ -1,6 +1,8 @@
 package dev.talma.codec.format.copy;
 
 import dev.talma.ActorType;
+import dev.talma.codec.format.copy.ExactCopyPass.Choice;
+import dev.talma.codec.format.copy.ExactCopyPass.Step;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -25,30 +27,30 @@ final class CodecCopies {
   private final Set<String> searchedTypes = new HashSet<>();
   private final Set<Class<?>> declared = new HashSet<>();
 
-  /// @param copier null if the codec cannot convert the type
+  /// @param step null if the codec cannot convert the type
   /// @param knownTypes how many actor types there were, because a further one may declare a bean
-  private record Attempt(@Nullable Copier copier, int knownTypes) {}
+  private record Attempt(@Nullable Step step, int knownTypes) {}
 
   CodecCopies(Supplier<? extends Collection<ActorType<?>>> types) {
     this.types = types;
   }
 
   /// @param otherwise gets the values if the codec cannot convert the type
-  UnaryOperator<Object> copier(Type type, UnaryOperator<Object> otherwise) {
-    return new UnaryOperator<>() {
+  Choice choice(Type type, Choice otherwise) {
+    return new Choice() {
       private volatile Attempt last = new Attempt(null, -1);
 
       @Override
-      public Object apply(Object value) {
+      public Step of(Object value) {
         if (FieldEquality.isMadeToBeShared(value.getClass())) {
-          return value;
+          return ExactCopyPass.SAME;
         }
         Attempt attempt = last;
-        if (attempt.copier == null && attempt.knownTypes != types.get().size()) {
+        if (attempt.step == null && attempt.knownTypes != types.get().size()) {
           attempt = attempt(type);
           last = attempt;
         }
-        return attempt.copier == null ? otherwise.apply(value) : copy(attempt.copier, value);
+        return attempt.step == null ? otherwise.of(value) : attempt.step;
       }
     };
   }
@@ -58,10 +60,17 @@ final class CodecCopies {
     var walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     walker.mayUseJackson = this::isDeclared;
     try {
-      return new Attempt(Copiers.ofWhole(walker.type(type, PLACE)), knownTypes);
+      return new Attempt(stepOf(Copiers.ofWhole(walker.type(type, PLACE))), knownTypes);
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError _) {
       return new Attempt(null, knownTypes);
     }
+  }
+
+  private static Step stepOf(Copier copier) {
+    return (value, pass) -> {
+      Object copy = copy(copier, value);
+      return pass.share(value, copy, former -> FieldEquality.isExactCopy(copy, former));
+    };
   }
 
   private static Object copy(Copier copier, Object value) {

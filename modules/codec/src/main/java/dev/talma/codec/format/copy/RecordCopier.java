@@ -27,6 +27,10 @@ final class RecordCopier implements Copier {
   private final List<Part> parts = new ArrayList<>();
   private final MethodHandle constructor;
 
+  /// Whether a part can lead to further records that may need a copy. Only then can a graph have more
+  /// paths than objects, or a cycle.
+  private final boolean hasRecords;
+
   /// @param getter has the type (Object)Object
   private record Part(MethodHandle getter, Copier copier) {
     @Nullable Object of(Object value) {
@@ -45,6 +49,8 @@ final class RecordCopier implements Copier {
     this.canChange = canChange;
     this.isKotlin = !type.isRecord() && KotlinClass.of(type).isPresent();
     this.hasVariables = record.hasVariables();
+    this.hasRecords =
+        record.components().stream().anyMatch(it -> Copiers.hasMutableRecords(it.type()));
     this.constructor =
         record.constructors().getFirst().ofArray().asType(MethodType.genericMethodType(1));
   }
@@ -94,6 +100,13 @@ final class RecordCopier implements Copier {
       Arrays.setAll(arguments, i -> parts.get(i).copier.copy(undone.parts.get(i), null, pass));
       return Objects.requireNonNull(OptionalLibraryReflection.get(constructor, arguments));
     }
+    Boolean isImmutable = hasRecords ? pass.searched().putIfAbsent(value, false) : null;
+    if (isImmutable != null) {
+      if (!isImmutable) {
+        throw new IllegalArgumentException("A " + type.getSimpleName() + " contains itself");
+      }
+      return value;
+    }
     boolean isCopied = hasVariables;
     if (hasVariables) {
       pass.meets(value);
@@ -105,6 +118,9 @@ final class RecordCopier implements Copier {
           part.copier.copy(
               field, former != null && type.isInstance(former) ? part.of(former) : null, pass);
       isCopied |= arguments[i] != field;
+    }
+    if (hasRecords) {
+      Boolean _ = isCopied ? pass.searched().remove(value) : pass.searched().put(value, true);
     }
     if (!isCopied) {
       return value;
