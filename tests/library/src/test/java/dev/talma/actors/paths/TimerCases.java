@@ -30,6 +30,25 @@ final class TimerCases {
             .sees("ok [] [free]")
             .but(NOT_STORED, "ok [] []")
             .but(STORED_TIMEOUT, "ok [] [free]"),
+        new PathCase("an overdue deadline comes at once")
+            .on("hold", actor -> actor.setDeadline("free", SOON.negated()))
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [free]"),
+        new PathCase("an overdue idle timeout comes at once")
+            .on("use", actor -> actor.idleTimeout = SOON.negated())
+            .only(ExecutionPath::isOtp)
+            .client(client -> client.ask("use").waitAMinute().read())
+            .sees("ok [idle]"),
+        new PathCase("overdue timers without a key come at once")
+            .only(path -> !path.canMove())
+            .on(
+                "hold",
+                actor -> {
+                  actor.ctx.schedule(tell("free"), SOON.negated());
+                  actor.ctx.schedule(ask("free"), SOON.negated(), actor.replies());
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [free, free] peer:replyok"),
         new PathCase("a deadline is cancelled")
             .on("hold", actor -> actor.setDeadline("free", SOON))
             .on("pay", actor -> actor.cancelDeadline("free"))
