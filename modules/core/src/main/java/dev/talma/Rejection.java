@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
 ///
 /// The asker gets a [RequestFailedException] with this exception as its cause, on each node.
 ///
+/// A durable actor also takes back the timers that the message has set. They stay if the message came from
+/// a timer or from background work, or if the timer repeats it, so that a poll continues.
+///
 /// An actor in memory keeps what it has changed in place or sent, so check first. A loop in memory has
 /// to catch the exception, and to pass it to [Context#resume(Throwable)]. A durable [Handler] or loop
 /// begins again with its stored state, because Talma cannot reset its variables, so prefer

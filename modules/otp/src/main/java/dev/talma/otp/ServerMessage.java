@@ -2,6 +2,7 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.TaskResult;
+import dev.talma.plumbing.BehaviourMessage;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.plumbing.SystemRequest;
 import java.util.Objects;
@@ -29,7 +30,7 @@ sealed interface ServerMessage extends SystemMessage {
   /// A message of a server to itself. The message does not belong to the server's protocol, so
   /// [#asMessage()] casts it without a check. The cast is safe, because only the server itself sees
   /// the message.
-  sealed interface ToSelf {
+  sealed interface ToSelf extends BehaviourMessage {
 
     /// {@return this message, with the message type of the server's mailbox}
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
