@@ -5,6 +5,7 @@ import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.IntendedDifference.NEW_START;
 import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
+import static dev.talma.actors.paths.IntendedDifference.STORED_STATE;
 import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
 import static dev.talma.actors.paths.KnownFault.LOST_AFTER_A_REPORT;
 import static dev.talma.actors.paths.PathCase.LATER;
@@ -14,6 +15,7 @@ import static dev.talma.actors.paths.Word.ask;
 import static dev.talma.actors.paths.Word.tell;
 
 import dev.talma.ReplyTo;
+import dev.talma.Restart;
 import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
@@ -209,6 +211,34 @@ final class TimerCases {
             .start(actor -> actor.idleTimeout = SOON)
             .client(client -> client.ask("a").waitAMinute().read())
             .sees("ok [a]"),
+        new PathCase("a restart follows the idle timeout of a message")
+            .only(path -> path.isOtp() && !path.is(RESTARTED))
+            .supervised(Restart.always())
+            .on("use", actor -> actor.idleTimeout = LATER)
+            .on("boom", thenThrows(_ -> {}))
+            .client(client -> client.ask("use").waitAMinute().send("boom").waitAMinute().read())
+            .sees("ok []")
+            .but(STORED_STATE, "ok [idle]"),
+        new PathCase("a restart follows the cancellation of the idle timeout of the start")
+            .only(path -> path.isOtp() && path.isDurable())
+            .supervised(Restart.always())
+            .start(actor -> actor.idleTimeout = SOON)
+            .on("boom", thenThrows(_ -> {}))
+            .client(client -> client.ask("a").send("boom").waitAMinute().waitAMinute().read())
+            .sees("ok [a]"),
+        new PathCase("an idle timeout throws once, and the actor restarts")
+            .only(path -> path.isOtp() && !path.startsAgain())
+            .supervised(Restart.always())
+            .on("use", actor -> actor.idleTimeout = SOON)
+            .on(
+                "idle",
+                actor -> {
+                  actor.failOnce();
+                  actor.add("idle");
+                })
+            .client(client -> client.ask("use").waitAMinute().waitAMinute().read())
+            .sees("ok []")
+            .but(STORED_STATE, "ok [idle]"),
         new PathCase("a reminder comes")
             .on("hold", actor -> actor.ctx.remind("key", SOON, tell("free")))
             .client(client -> client.ask("hold").waitAMinute().read())
