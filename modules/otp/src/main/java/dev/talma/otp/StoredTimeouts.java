@@ -2,11 +2,13 @@ package dev.talma.otp;
 
 import dev.talma.Context;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.EnterTimeouts;
 import dev.talma.plumbing.StoredTimeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Keeps the state timeout and the named timeouts of a durable machine as reminders.
@@ -38,6 +40,36 @@ final class StoredTimeouts<M> {
     return reminder
         .filter(it -> it.message() instanceof StoredTimeout timeout && belongsTo(timeout, state))
         .map(Context.Reminder::due);
+  }
+
+  /// Called at a transition, before its enter event.
+  ///
+  /// @param hasEnterEvent whether that event follows
+  void onEntering(Object state, boolean hasEnterEvent) {
+    ctx.setEnterTimeouts(hasEnterEvent ? new EnterTimeouts(nameOf(state), false, List.of()) : null);
+  }
+
+  /// Called when the enter event of a state has set these timeouts.
+  void onEntered(Object state, Set<TimeoutKey> keys) {
+    List<String> reminders = keys.stream().map(this::reminderKey).toList();
+    ctx.setEnterTimeouts(keys.isEmpty() ? null : new EnterTimeouts(nameOf(state), true, reminders));
+  }
+
+  /// Called for an enter event that a start repeats. {@return whether an earlier run has set its
+  /// timeouts} Unless the store says more, one of them that is still stored shows that.
+  boolean onEnteredAgain(Object state, Set<TimeoutKey> keys) {
+    Optional<Boolean> known =
+        ctx.enterTimeouts()
+            .filter(it -> it.state().equals(nameOf(state)))
+            .map(EnterTimeouts::areSet);
+    if (known.orElse(false)) {
+      return true;
+    }
+    boolean wereSet = known.isEmpty() && keys.stream().anyMatch(it -> due(it, state).isPresent());
+    if (wereSet) {
+      onEntered(state, keys);
+    }
+    return wereSet;
   }
 
   static TimeoutKey keyOf(StoredTimeout timeout) {
