@@ -58,7 +58,7 @@ public record Step(
     if (value.isKeptOutcome()) {
       return ofKeptOutcome(number, entry);
     }
-    boolean isNote = entry.isNote() || Remains.isMark(value);
+    boolean isNote = entry.isNote() || Remains.isMark(value) || value.is(Encoded.SORTED);
     boolean isOk =
         !value.isMark()
             || isNote

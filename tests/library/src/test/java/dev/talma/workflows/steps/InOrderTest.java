@@ -61,6 +61,35 @@ class InOrderTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-52")
+  void loopThatBeganSortedStaysSortedAlthoughAnItemMakesNoStep() {
+    start((_, flow) -> {
+      List<String> items = flow.inOrder(FIRST, it -> it);
+      items.stream().filter(it -> !it.equals("a")).forEach(it -> step(flow, it));
+      return items + " " + flow.receive(Approved.class).by();
+    });
+    await(Phase.WAITING, "Approved");
+    deploy();
+    assertEquals("[a, b, c, d] ada", approve());
+    assertEquals(List.of(), effects);
+  }
+
+  @Test
+  @Tag("WF-52")
+  void deployMayAddTheCallToALoopBeforeASortedOneWithTheSameNames() {
+    start((_, flow) -> {
+      var seen = new StringBuilder();
+      items(flow, FIRST, it -> it).forEach(it -> seen.append(step(flow, it)));
+      flow.inOrder(FIRST, it -> it).forEach(it -> seen.append(step(flow, it)));
+      return seen + " " + flow.receive(Approved.class).by();
+    });
+    await(Phase.WAITING, "Approved");
+    deploy();
+    assertEquals("cadbabcd ada", approve());
+    assertEquals(List.of(), effects);
+  }
+
+  @Test
+  @Tag("WF-52")
   void halfFinishedLoopContinuesAndRefundsWhatEachItemHasPaid() {
     start((_, flow) -> {
       int price = 5; // only the first item has a discount

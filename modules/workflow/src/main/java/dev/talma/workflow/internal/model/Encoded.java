@@ -57,6 +57,9 @@ public record Encoded(String type, String json) {
   /// The mark of the exception of such a call. The JSON has its class, fields and causes.
   public static final String THREW = "!threw";
 
+  /// A loop over `flow.inOrder` has begun in the order of its names. The name identifies the loop.
+  public static final Encoded SORTED = new Encoded("!sorted", "null");
+
   /// The mark of a [Failure].
   public static final String FAILED = "!failed";
 
