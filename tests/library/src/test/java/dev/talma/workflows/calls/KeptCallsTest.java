@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Context;
 import dev.talma.ExitReason;
@@ -29,6 +30,8 @@ import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +73,8 @@ class KeptCallsTest extends WorkflowTestBase {
               (_, flow) -> step(flow, "mail") + flow.receive(Note.class).text())
           .withMessages(Note.class);
   private volatile String receiver = "ada";
+  private volatile boolean isDown;
+  private final AtomicInteger executions = new AtomicInteger();
 
   KeptCallsTest() {
     otherTypes.addAll(List.of(wallets, mails.actors()));
@@ -77,6 +82,9 @@ class KeptCallsTest extends WorkflowTestBase {
 
   private int debit(int sum, Debit debit, Context<Debit> ctx) throws InterruptedException {
     effect("debit " + debit.cents());
+    if (isDown && debit.cents() == 30) {
+      throw new IllegalStateException("the rates are missing");
+    }
     switch (debit.cents()) {
       case CRASH -> throw new IllegalStateException("broken");
       case SLOW -> gate.pass();
@@ -115,6 +123,7 @@ class KeptCallsTest extends WorkflowTestBase {
   private void use(Function<Workflow, Object> calls) {
     code =
         (_, flow) -> {
+          executions.incrementAndGet();
           Object seen = calls.apply(flow);
           Approved _ = flow.receive(Approved.class);
           return seen.toString();
@@ -240,6 +249,98 @@ class KeptCallsTest extends WorkflowTestBase {
     job().retry();
     assertEquals("mailtext", mail.result(PATIENCE));
     assertEquals("delivered", replay());
+  }
+
+  /// Starts a workflow whose fee fails until [#isDown] is cleared.
+  private void startInOutage(BiFunction<Workflow, AskException, Object> onFailure) {
+    isDown = true;
+    startWith(flow -> {
+      try {
+        return wallet(flow).askOnce("fee", new Debit(30));
+      } catch (AskException failure) {
+        return onFailure.apply(flow, failure);
+      }
+    });
+    await(Phase.STUCK, "");
+  }
+
+  private void retryInVain() {
+    int before = executions.get();
+    job().retry();
+    Await.until("the function has run again", PATIENCE, () -> executions.get() > before);
+    await(Phase.STUCK, "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-51")
+  void storedFailureThatMakesTheWorkflowStuckIsTriedAgain(boolean wraps) {
+    startInOutage((flow, failure) -> {
+      int _ = wallet(flow).askOnce("audit", new Debit(1));
+      throw wraps ? new IllegalStateException("no fee", failure) : failure;
+    });
+    retryInVain();
+    isDown = false;
+    job().retry();
+    assertEquals("31", replay());
+    assertEquals(List.of("debit 30", "debit 1", "debit 30", "debit 30"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void storedRefusalThatMakesTheWorkflowStuckIsTriedAgain() {
+    startWith(flow -> {
+      try {
+        return signal(flow, "1");
+      } finally {
+        int _ = wallet(flow).askOnce("audit", new Debit(1));
+      }
+    });
+    await(Phase.STUCK, "NotDeliveredException");
+    var mail = mails.on(system(), receiver).start("hello");
+    job().retry();
+    assertEquals("mailtext", mail.result(PATIENCE));
+    assertEquals("delivered", replay());
+  }
+
+  @Test
+  @Tag("WF-51")
+  void failureStaysIfAnotherExceptionMakesTheWorkflowStuck() {
+    startInOutage((flow, _) -> {
+      int _ = wallet(flow).askOnce("card", new Debit(31));
+      throw new IllegalStateException("a bug");
+    });
+    isDown = false;
+    retryInVain();
+    assertEquals(List.of("debit 30", "debit 31"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void failureStaysIfAStepHasFollowedIt() {
+    startInOutage((flow, failure) -> {
+      step(flow, "release");
+      throw failure;
+    });
+    isDown = false;
+    retryInVain();
+    job().cancel();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("debit 30", "release"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void cancellationRepeatsNoStoredFailure() {
+    startInOutage((flow, failure) -> {
+      int _ = wallet(flow).askOnce("audit", new Debit(1));
+      throw failure;
+    });
+    assertEquals(List.of("debit 30", "debit 1"), effects);
+    isDown = false;
+    job().cancel();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("debit 30", "debit 1"), effects);
   }
 
   @Test
