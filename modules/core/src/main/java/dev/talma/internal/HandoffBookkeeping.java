@@ -26,6 +26,9 @@ final class HandoffBookkeeping {
   /// The poll that has ended last; null if there is none.
   private @Nullable AsyncPoll lastPoll;
 
+  /// As [#lastPoll], for the work of a server's first events.
+  private @Nullable AsyncPoll lastOfFirstEvents;
+
   // --- the old node: reasons to start the successor at once
 
   /// Whether the handoff has stopped children of the actor.
@@ -69,10 +72,24 @@ final class HandoffBookkeeping {
 
   /// Whether a message is the result of a poll with this code.
   boolean repeatsPoll(@Nullable Envelope message, Class<?> code) {
-    return lastPoll != null
+    return repeats(lastPoll, message, code);
+  }
+
+  void onWorkOfFirstEventsEnded(ActorRef<?> worker, Class<?> code) {
+    lastOfFirstEvents = new AsyncPoll(worker, code);
+  }
+
+  /// Whether a message is the result of work with this code, which the first events have begun.
+  boolean repeatsWorkOfFirstEvents(@Nullable Envelope message, Class<?> code) {
+    return repeats(lastOfFirstEvents, message, code);
+  }
+
+  private static boolean repeats(
+      @Nullable AsyncPoll last, @Nullable Envelope message, Class<?> code) {
+    return last != null
         && message instanceof MessageFromRuntime
-        && message.sender == lastPoll.worker
-        && code == lastPoll.code;
+        && message.sender == last.worker
+        && code == last.code;
   }
 
   /// Forgets what belongs to the run that has ended.

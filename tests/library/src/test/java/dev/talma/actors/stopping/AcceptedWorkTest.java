@@ -16,12 +16,16 @@ import dev.talma.Restart;
 import dev.talma.TaskResult;
 import dev.talma.UnfinishedWorkException;
 import dev.talma.actors.contract.Style;
+import dev.talma.otp.CastResult;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the work that `close()` lets finish before it stops any actor. Each test releases its work only
 /// when the closing thread waits for it.
@@ -259,6 +264,68 @@ class AcceptedWorkTest {
       }
       assertEquals(List.of(), log.all("unfinished"));
     }
+  }
+
+  /// Starts work in its first event, and the same work again after each result "again".
+  private final class Reader extends GenServer<String, Integer> {
+    private final Callable<String> work;
+
+    Reader(Callable<String> work) {
+      this.work = work;
+    }
+
+    @Override
+    protected InitResult<Integer> init() {
+      return ok(0, continueWith("again"));
+    }
+
+    @Override
+    protected CastResult<Integer> handleContinue(String message, Integer state) {
+      return handleInfo(message, state);
+    }
+
+    @Override
+    protected CastResult<Integer> handleInfo(String message, Integer state) {
+      if (message.equals("again")) {
+        ctx().async(work, TaskResult::orThrow);
+      } else {
+        seen.add(message);
+      }
+      return noReply(state);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  @Tag("CL-6")
+  void endlessWorkOfFirstEventsIsNoLoss(int results) throws InterruptedException {
+    var lines = new Semaphore(results);
+    Callable<String> read =
+        () -> {
+          if (lines.tryAcquire()) {
+            return "again";
+          }
+          release.countDown();
+          return forever();
+        };
+    try (var log = new LoggedErrors(Level.WARN)) {
+      try (var system = ActorSystem.create("shop", it -> it.withStopTimeout(SHORT))) {
+        var _ = GenServer.start(system, () -> new Reader(read));
+        release.await();
+      }
+      assertEquals(List.of(), log.all("unfinished"));
+    }
+  }
+
+  @Test
+  @Tag("CL-6")
+  void shortWorkOfFirstEventsFinishes() throws InterruptedException {
+    var system = ActorSystem.create("shop");
+    var _ = GenServer.start(system, () -> new Reader(() -> afterRelease("loaded")));
+
+    closeAndRelease(system);
+
+    assertEquals(List.of("loaded"), seen);
   }
 
   /// Each message of the timer sets the next one at once, so the actor is never idle.
