@@ -31,7 +31,7 @@ public record MovedTimer<M>(
   /// A timer with a [value key][dev.talma.internal.named.TimerKeyEncoder#isValueKey]. A node without this
   /// class computes no string for such a key, and so could neither cancel nor replace the timer: beside the
   /// timer that `onRestore` sets, it would fire a second time. So that node does not get the timer, which
-  /// becomes a dead letter.
+  /// becomes a dead letter, with a warning.
   ///
   /// @param timer the timer
   /// @param <M> the type of the actor's messages
