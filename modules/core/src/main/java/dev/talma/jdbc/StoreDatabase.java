@@ -48,4 +48,7 @@ public interface StoreDatabase {
 
   /// {@return the data source that the program has given to the store; empty for a file}
   Optional<DataSource> dataSource();
+
+  /// {@return whether the store was closed, so that each call fails} Never waits.
+  boolean isClosed();
 }
