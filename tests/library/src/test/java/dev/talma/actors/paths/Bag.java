@@ -44,6 +44,7 @@ sealed interface Bag {
 
   final class Bean implements Bag {
     public List<String> items = new ArrayList<>();
+    transient boolean isBlocked;
 
     @Override
     public List<String> items() {

@@ -17,6 +17,7 @@ enum IntendedDifference implements Deviation {
   RETRY("A stored message that fails is tried again"),
   NAME_LIVES_ON("After a stop, the next message starts a new actor"),
   SHARED_IN_MEMORY("Objects are shared, and not copied"),
+  SERIALIZED_REPLY("The reply lacks its `transient` fields"),
   NOT_STORED(
       "Timers, monitors, children and open asks end with the process",
       lost("other waiting messages", Lost.KILL),
@@ -66,6 +67,7 @@ enum IntendedDifference implements Deviation {
       case ROLLBACK, STORED_STATE, RETRY -> path.isDurable();
       case NAME_LIVES_ON -> path.isNamed();
       case SHARED_IN_MEMORY -> !path.isDurable();
+      case SERIALIZED_REPLY -> path.isInCluster();
       case NOT_STORED -> path.is(RESTARTED);
       case STORED_TIMEOUT -> path.isDurable() && path.is(MACHINE);
       case RESTART_INSTEAD_OF_RESUME -> path.isDurable() && path.savesItself();

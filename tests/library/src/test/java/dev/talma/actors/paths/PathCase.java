@@ -21,6 +21,7 @@ final class PathCase {
   static final Duration SOON = Duration.ofSeconds(20);
   static final Duration LATER = Duration.ofSeconds(90);
   static final Rows<String> ROWS = Rows.of("rows", String.class);
+  static final Rows<Pair> PAIRS = Rows.of("pairs", Pair.class);
 
   private static final List<ExecutionPath> ALL_PATHS = ExecutionPath.all();
 
@@ -40,6 +41,8 @@ final class PathCase {
   static final class No extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
+
+  record Pair(Bag first, Bag second) {}
 
   /// On these paths, and for this reason, the client sees something else.
   record Variant(Deviation reason, Predicate<ExecutionPath> paths, String observation) {}
@@ -104,7 +107,7 @@ final class PathCase {
     return this;
   }
 
-  /// Gives the type of the actor [#ROWS], events and a journal.
+  /// Gives the type of the actor [#ROWS], [#PAIRS], events and a journal.
   PathCase withStoredData() {
     hasStoredData = true;
     return only(ExecutionPath::isDurable);

@@ -139,7 +139,11 @@ final class PathSystems implements AutoCloseable {
       type = type.durable();
     }
     if (cell.pathCase.hasStoredData) {
-      type = type.withRows(PathCase.ROWS).withEvents(Word.Tell.class).withJournal();
+      type =
+          type.withRows(PathCase.ROWS)
+              .withRows(PathCase.PAIRS)
+              .withEvents(Word.Tell.class)
+              .withJournal();
     }
     if (path.is(ActorPlace.PASSIVATED)) {
       type = type.withIdleTimeout(IDLE_TIMEOUT);

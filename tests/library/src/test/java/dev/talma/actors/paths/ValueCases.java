@@ -3,10 +3,15 @@ package dev.talma.actors.paths;
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
 import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.SPAWNED;
+import static dev.talma.actors.paths.IntendedDifference.SERIALIZED_REPLY;
 import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
+import static dev.talma.actors.paths.PathCase.PAIRS;
 
+import dev.talma.RequestFailedException;
+import dev.talma.actors.paths.PathCase.Pair;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The cases about shared and mutable values, and about nulls.
@@ -14,7 +19,9 @@ final class ValueCases {
   private ValueCases() {}
 
   static List<PathCase> all() {
-    return Stream.of(sharedValues(), nulls()).flatMap(List::stream).toList();
+    return Stream.of(sharedValues(), hiddenValues(), rows(), nulls())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<PathCase> sharedValues() {
@@ -104,6 +111,90 @@ final class ValueCases {
       handOver.accept(actor, buffer);
       buffer.cleared();
     };
+  }
+
+  private static List<PathCase> hiddenValues() {
+    return List.of(
+        new PathCase("a reply has a transient field")
+            .withEachKind()
+            .only(path -> path.is(ValueKind.BEAN))
+            .on(
+                "get",
+                actor -> {
+                  var account = new Bag.Bean();
+                  account.isBlocked = true;
+                  actor.reply = account;
+                })
+            .client(client ->
+                client.see(cell ->
+                    cell.actor()
+                        .askAsync(Word.ask("get"))
+                        .thenApply(it -> ((Bag.Bean) it).isBlocked)))
+            .sees("true")
+            .but(SERIALIZED_REPLY, "false"),
+        billing("retried work asks with another value", "b")
+            .sees("TargetStopped(No) [ReusedId] peer:book[a]"),
+        billing("retried work asks with an equal value", "a")
+            .sees("TargetStopped(No) [yes] peer:book[a]"));
+  }
+
+  /// The first attempt books the invoice "a", and then fails.
+  private static PathCase billing(String name, String invoiceOfRetry) {
+    return new PathCase(name)
+        .withEachKind()
+        .only(ExecutionPath::isDurable)
+        .on(
+            "bill",
+            actor -> {
+              Bag invoice = actor.cell.bag(actor.cell.hasFailed.get() ? invoiceOfRetry : "a");
+              try {
+                actor.reply = actor.durablePeer().ask(new Word.Ask("book", invoice));
+              } catch (RequestFailedException failed) {
+                actor.reply(Observation.textOf(failed.getCause()));
+              }
+              actor.failOnce();
+            })
+        .client(client -> client.askOnce("1", "bill").askOnce("1", "bill"));
+  }
+
+  private static List<PathCase> rows() {
+    return List.of(
+        redeeming("a changed row is put under another key", changed -> changed)
+            .sees("ok ok [voucher] []"),
+        redeeming(
+                "an unchanged part of a changed row is put under another key",
+                changed -> new Pair(Bag.of(), changed.second()))
+            .sees("ok TargetStopped(StateNotStored) [voucher] [none]"));
+  }
+
+  /// Takes the voucher out of a customer's row in place, and puts only another row.
+  private static PathCase redeeming(String name, UnaryOperator<Pair> parcelOf) {
+    return new PathCase(name)
+        .withEachKind()
+        .withStoredData()
+        .only(ExecutionPath::hasMutableState)
+        .on(
+            "join",
+            actor ->
+                actor
+                    .ctx
+                    .rows(PAIRS)
+                    .put("ada", new Pair(actor.cell.bag("voucher"), actor.cell.bag("Leeds"))))
+        .on(
+            "redeem",
+            actor -> {
+              Pair ada = actor.ctx.rows(PAIRS).get("ada").orElseThrow();
+              ada.first().cleared();
+              actor.ctx.rows(PAIRS).put("parcel", parcelOf.apply(ada));
+            })
+        .on("ada", ValueCases::replyWithRow)
+        .on("parcel", ValueCases::replyWithRow)
+        .client(client -> client.ask("join").ask("redeem").ask("ada").ask("parcel"));
+  }
+
+  private static void replyWithRow(Invocation actor) {
+    actor.reply =
+        actor.ctx.rows(PAIRS).get(actor.message.text()).map(Pair::first).orElse(Bag.of("none"));
   }
 
   private static List<PathCase> nulls() {

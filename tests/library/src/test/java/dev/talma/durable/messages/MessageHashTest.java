@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -64,12 +65,19 @@ class MessageHashTest {
   }
 
   private static <M> List<MessageHash> hashes(Class<M> protocol, List<M> messages) {
+    return hashes(protocol, messages, /* isBounded= */ false);
+  }
+
+  private static <M> List<MessageHash> hashes(
+      Class<M> protocol, List<M> messages, boolean isBounded) {
     var type = ActorType.statefulFrom("till", protocol, Long.class, 0L, (n, _, _) -> n).durable();
     try (var system =
         TestSystem.create(
             "shop", t -> t.withSystem(s -> s.withStore(new MemoryStore()).withTypes(type)))) {
       Translator translator = Storage.of(system).translator("till");
-      return messages.stream().map(it -> translator.hashMessage(it, false).orElseThrow()).toList();
+      return messages.stream()
+          .map(it -> translator.hashMessage(it, isBounded).orElseThrow())
+          .toList();
     }
   }
 
@@ -82,8 +90,51 @@ class MessageHashTest {
   @Tag("DU-58")
   void hashIsTheSameInEachRelease() {
     assertEquals(
-        List.of(new MessageHash(5548757519010786442L, -8873994434130840673L)),
+        List.of(new MessageHash(5548757519010786442L, -8873994434130840673L, OptionalLong.empty())),
         hashes(Order.class, List.of(new Order(List.of("a", "b"), Map.of("x", 1, "y", 2)))));
+  }
+
+  record Price(long cents) {}
+
+  record Book(int invoice, Price price) {}
+
+  /// Release 14 compares `values`, so a converted value must not change it.
+  @Test
+  @Tag("DU-60")
+  void secondHashOfAPlainAskIsTheSameInEachRelease() {
+    Converters.register(Price.class, Long.class, Price::cents, Price::new);
+    assertEquals(
+        List.of(
+            new MessageHash(
+                -7729766326892606309L,
+                -2927778161337619431L,
+                OptionalLong.of(-2206371552583503850L))),
+        hashes(Book.class, List.of(new Book(1, new Price(5))), /* isBounded= */ true));
+  }
+
+  record Fee(int cents) {}
+
+  record Bill(int invoice, Fee fee) {}
+
+  @Test
+  @Tag("DU-60")
+  void convertedValuesAreComparedOnlyIfBothHashesHaveThem() {
+    Converters.register(Fee.class, Integer.class, it -> 100 / it.cents(), it -> new Fee(100 / it));
+    Fee unwritable = new Fee(0);
+    List<MessageHash> hashes =
+        hashes(
+            Bill.class,
+            List.of(
+                new Bill(1, new Fee(5)),
+                new Bill(1, new Fee(5)),
+                new Bill(1, new Fee(10)),
+                new Bill(1, unwritable),
+                new Bill(2, unwritable)),
+            /* isBounded= */ true);
+
+    assertEquals(
+        List.of(false, false, true, false, true),
+        hashes.stream().map(hashes.getFirst()::differsFrom).toList());
   }
 
   @Test

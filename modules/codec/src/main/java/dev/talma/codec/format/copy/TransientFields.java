@@ -1,0 +1,137 @@
+package dev.talma.codec.format.copy;
+
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
+import dev.talma.codec.format.types.JavaType.NamedType;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.NestedTypes;
+import dev.talma.codec.format.types.TypeNormalizer;
+import dev.talma.plumbing.Values;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Gives a copy that was made as by a load the `transient` fields of its original.
+///
+/// The walk first pairs each part of the original with its copy, and sets the fields afterwards. So the
+/// `transient` reference from a line to its order leads to the copy of that order.
+@SuppressWarnings("ReferenceEquality") // a copy shares its immutable parts
+public final class TransientFields {
+  /// A `$` marks the bookkeeping of a generated class, such as the session of a JPA entity.
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Values.fields(type).stream()
+              .filter(it -> !it.getDeclaringClass().getName().startsWith("java."))
+              .filter(it -> !it.getName().contains("$") && it.trySetAccessible())
+              .toList();
+        }
+      };
+
+  private record Missing(Object copy, Field field, @Nullable Object value) {}
+
+  private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
+
+  /// An object that the original has in two places can have two copies.
+  private final Set<Object> visitedCopies = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final List<Missing> missing = new ArrayList<>();
+
+  private TransientFields() {}
+
+  /// Whether a value of a type can have such fields. Java's records have none, and so need no walk.
+  public static boolean canBeIn(JavaType type) {
+    return NestedTypes.of(type)
+        .anyMatch(it ->
+            it instanceof ConvertedType converted
+                ? converted.conversion().isOfProgram()
+                : it instanceof NamedType(LocalRecord record)
+                    && !TypeNormalizer.raw(record.type).isRecord());
+  }
+
+  /// Sets the fields of a copy.
+  ///
+  /// @param copier copies the value of such a field, unless that value is a part of the original
+  public static void copy(Object original, Object copy, UnaryOperator<Object> copier) {
+    try {
+      var walk = new TransientFields();
+      walk.pair(original, copy);
+      for (Missing each : walk.missing) {
+        Object value = each.value == null ? null : walk.copies.computeIfAbsent(each.value, copier);
+        each.field.set(each.copy, each.field.getType().isInstance(value) ? value : each.value);
+      }
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("the fields are accessible, and none belongs to a record", e);
+    }
+  }
+
+  private void pair(@Nullable Object original, @Nullable Object copy)
+      throws IllegalAccessException {
+    if (original == copy
+        || original == null
+        || copy == null
+        || Values.isSimple(copy.getClass())
+        || !visitedCopies.add(copy)) {
+      return;
+    }
+    copies.putIfAbsent(original, copy);
+    if ((copy instanceof Collection<?> elements && elements.isEmpty())
+        || (copy instanceof Map<?, ?> entries && entries.isEmpty())) {
+      return; // the original may be a lazy collection that is not stored
+    }
+    if (original instanceof Optional<?> held && copy instanceof Optional<?> other) {
+      pair(held.orElse(null), other.orElse(null));
+    } else if (original instanceof Object[] all && copy instanceof Object[] others) {
+      pairInOrder(Arrays.asList(all), Arrays.asList(others));
+    } else if (original instanceof Map<?, ?> all && copy instanceof Map<?, ?> others) {
+      Map<Object, Object> byKey = new HashMap<>(others); // a sorted map can reject a key
+      for (Map.Entry<?, ?> each : all.entrySet()) {
+        pair(each.getValue(), byKey.get(each.getKey()));
+      }
+    } else if (original instanceof Set<?> all && copy instanceof Collection<?> others) {
+      Map<Object, Object> equal = new HashMap<>(); // the orders can differ
+      others.forEach(it -> equal.put(it, it));
+      for (Object each : all) {
+        pair(each, equal.get(each));
+      }
+    } else if (original instanceof Collection<?> all && copy instanceof Collection<?> others) {
+      pairInOrder(all, others);
+    } else if (original.getClass() == copy.getClass()) {
+      pairFields(original, copy);
+    }
+  }
+
+  private void pairInOrder(Collection<?> originals, Collection<?> copied)
+      throws IllegalAccessException {
+    if (originals.size() == copied.size()) {
+      Iterator<?> copy = copied.iterator();
+      for (Object each : originals) {
+        pair(each, copy.next());
+      }
+    }
+  }
+
+  private void pairFields(Object original, Object copy) throws IllegalAccessException {
+    for (Field field : FIELDS.get(original.getClass())) {
+      Object value = field.get(original);
+      if (!Modifier.isTransient(field.getModifiers())) {
+        pair(value, field.get(copy));
+      } else if (value != field.get(copy)) {
+        missing.add(new Missing(copy, field, value));
+      }
+    }
+  }
+}
