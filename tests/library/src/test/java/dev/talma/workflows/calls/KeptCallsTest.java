@@ -1,5 +1,6 @@
 package dev.talma.workflows.calls;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,10 +25,12 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflows.WorkflowTestBase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -284,6 +287,89 @@ class KeptCallsTest extends WorkflowTestBase {
     job().retry();
     assertEquals("31", replay());
     assertEquals(List.of("debit 30", "debit 1", "debit 30", "debit 30"), effects);
+  }
+
+  /// Starts a transfer whose deposit fails until [#isDown] is cleared.
+  private void startTransfer(Runnable beforeRefund) {
+    isDown = true;
+    startWith(flow -> {
+      int _ = wallet(flow).askOnce("withdraw", new Debit(-30));
+      try {
+        return wallet(flow).askOnce("deposit", new Debit(30));
+      } catch (AskException failure) {
+        beforeRefund.run();
+        int _ = wallet(flow).askOnce("refund", new Debit(29));
+        throw failure;
+      }
+    });
+  }
+
+  /// Lets the next automatic try run, and expects that the transfer has still made no deposit.
+  private void assertRefundedAfterNextTry() {
+    WorkflowStatus stuck = await(Phase.STUCK, "");
+    int before = executions.get();
+    pass(stuck);
+    Await.until("the function has run again", PATIENCE, () -> executions.get() > before);
+    await(Phase.STUCK, "");
+    assertEquals(List.of("debit -30", "debit 30", "debit 29"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void automaticTriesDoNotDepositAfterARefund() {
+    startTransfer(() -> {});
+    await(Phase.STUCK, "");
+    isDown = false;
+    Instant end = time.now().plus(Duration.ofHours(2));
+    while (time.now().isBefore(end)) {
+      assertRefundedAfterNextTry();
+    }
+  }
+
+  @Test
+  @Tag("WF-51")
+  void retryOfAFailedRefundDoesNotDepositAfterIt() {
+    startInOutage((flow, failure) -> {
+      int _ = wallet(flow).askOnce("refund", new Debit(30));
+      throw failure;
+    });
+    isDown = false;
+    retryInVain();
+    assertEquals(List.of("debit 30", "debit 30", "debit 30"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void retryDuringTheFirstRunDoesNotDepositAfterTheRefund() {
+    startTransfer(this::passGate);
+    gate.awaitArrival();
+    isDown = false;
+    job().retry();
+    gate.open();
+    assertRefundedAfterNextTry();
+  }
+
+  @Test
+  @Tag("WF-51")
+  void retryDuringAnAutomaticTryMakesTheCallAgain() {
+    startInOutage((flow, failure) -> {
+      int _ = wallet(flow).askOnce("audit", new Debit(1));
+      if (!isDown) {
+        passGate();
+      }
+      throw failure;
+    });
+    isDown = false;
+    pass(await(Phase.STUCK, ""));
+    gate.awaitArrival();
+    job().retry();
+    gate.open();
+    assertEquals("31", replay());
+    assertEquals(List.of("debit 30", "debit 1", "debit 30"), effects);
+  }
+
+  private void passGate() {
+    assertDoesNotThrow(gate::pass);
   }
 
   @Test

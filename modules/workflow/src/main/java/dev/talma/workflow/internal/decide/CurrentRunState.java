@@ -22,6 +22,9 @@ final class CurrentRunState {
   /// Whether an operator has asked for a retry while this run had not reached its wait.
   boolean hasRetry;
 
+  /// Whether the function was stuck when this run began, and has stored nothing since.
+  boolean isStillStuck;
+
   void arrived(Entry entry) {
     arrivals.add(entry);
   }

@@ -113,6 +113,12 @@ public record Progress(
         && pending.flatMap(Pending::failure).isEmpty();
   }
 
+  /// Whether an operator has retried such a workflow, and its function has stored nothing since. An
+  /// automatic try keeps the phase `STUCK`.
+  public boolean isRetriedInFunction() {
+    return isStuckInFunction() && phase() != Phase.STUCK;
+  }
+
   /// {@return the step with which a repaired function has continued, during its first attempt} Only the
   /// status names that step. The store does not know when it began: the workflow was stuck after its
   /// last call.
