@@ -137,6 +137,7 @@ run_tests() {
     { test_sources $left_out | as_patterns && echo '**/*$*'; } >"$logs/left-out.txt" # and nested classes
     set -- -Dsurefire.excludesFile="$logs/left-out.txt" "$@"
   fi
+  need_node_to_build target "$@"
   {
     maven -Dtalma.jvm.local="\"-Djava.io.tmpdir=$scratch\" $huge_pages $agent" ${TALMA_COMPILED:+-Dtalma.compiled} \
       "$after_failure" test "$@" 2>&1 ||

@@ -1,6 +1,5 @@
 package dev.talma.support;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,69 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `./talma` and `.ci/run` in a small project, with a script in place of Maven.
+/// Tests the commands of `./talma`.
 @DisabledOnOs(OS.WINDOWS)
 @Tag("gate")
-class ScriptsTest {
-  @TempDir Path root;
-
-  @BeforeEach
-  void createProject() throws IOException {
-    String summary = "tests/support/src/main/java/dev/talma/support/RunSummary.java";
-    String progress = summary.replace("Summary", "Progress");
-    for (String file : List.of("talma", "tests/select.sh", ".ci/run", summary, progress)) {
-      write(file, Files.readString(Path.of("../..", file)));
-    }
-    write(
-        "pom.xml",
-        """
-        <module>modules/cron</module>
-        <module>modules/store</module>
-        <module>tests/library</module>
-        """);
-    String library = "tests/library/src/test/java/dev/talma/";
-    write(library + "workflows/laws/ATest.java", "import dev.talma.cron.Cron;");
-    write(library + "durable/data/BTest.java", "import dev.talma.store.Stores;");
-    write("modules/cron/src/test/java/a/CronTest.java", "");
-  }
-
-  private void write(String file, String text) throws IOException {
-    Files.createDirectories(root.resolve(file).getParent());
-    assertTrue(Files.writeString(root.resolve(file), text).toFile().setExecutable(true));
-  }
-
-  private void writeScript(String file, String commands) throws IOException {
-    write(file, "#!/bin/sh\n" + commands + "\n");
-  }
-
-  private String run(int exitCode, String command) throws Exception {
-    var builder = new ProcessBuilder("sh", "-c", "PATH=$PWD/bin:$PATH " + command);
-    builder.environment().keySet().removeIf(name -> name.startsWith("TALMA_"));
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(exitCode, process.waitFor(), output);
-    return output;
-  }
-
-  /// {@return the arguments with which a command of `./talma` calls Maven, each between spaces}
-  private String argumentsOfMaven(String command) throws Exception {
-    writeScript("bin/mvn", "echo \" $* \" >arguments");
-    run(0, "./talma " + command);
-    return Files.readString(root.resolve("arguments"));
-  }
-
+class ScriptsTest extends ScriptProject {
   private List<String> selectedClasses() throws IOException {
     return Files.readAllLines(root.resolve("target/test-logs/selected.txt"));
   }
@@ -211,6 +159,30 @@ class ScriptsTest {
     assertFalse(run(1, "./talma check").contains("Only CI"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"run durable-counter", "test", "test ATest", "install", "lint", "verify", "demo"})
+  void commandThatBuildsTheObserverEndsAtOnceWithoutNode(String command) throws Exception {
+    writeScript("bin/node", "exit 127");
+    writeScript("bin/mvn", "touch built");
+    write("tests/library/pom.xml", "<artifactId>talma-observer</artifactId>");
+    String output = run(1, "./talma " + command);
+    assertTrue(output.contains("Node.js 26 or newer"), output);
+    assertFalse(Files.exists(root.resolve("built")));
+  }
+
+  @Test
+  void otherCommandsNeedNoNode() throws Exception {
+    writeScript("bin/node", "exit 127");
+    write("modules/cron/pom.xml", "<artifactId>talma-core</artifactId>");
+    assertTrue(argumentsOfMaven("lint -pl modules/cron").contains(" verify "));
+
+    write("modules/observer/package-lock.json", "");
+    run(0, "touch -t 202001010000 modules/observer/package-lock.json");
+    write("modules/observer/target/run/npm/node_modules/.package-lock.json", "");
+    assertTrue(argumentsOfMaven("install").contains(" install "));
+  }
+
   @Test
   void unknownTierIsRejected() throws Exception {
     String output = run(2, "./talma test -Dtalma.tier=gaet");
@@ -237,10 +209,7 @@ class ScriptsTest {
     write(".ci/publish.sh", Files.readString(Path.of("../../.ci/publish.sh")));
     writeScript(".ci/version", "");
     writeScript("bin/mvn", maven);
-    run(
-        0,
-        "git init -q && git add . && git -c user.name=a -c user.email=a@example.com"
-            + " -c commit.gpgsign=false commit -qm first");
+    run(0, COMMIT_ALL);
   }
 
   @ParameterizedTest
@@ -293,41 +262,5 @@ class ScriptsTest {
     String output = run(1, "./talma publish https://maven.example.com/releases");
     assertEquals(isThere, output.contains("there already"), output);
     assertEquals(!isThere, output.contains("is not published"), output);
-  }
-
-  @Test
-  @EnabledOnOs(OS.LINUX)
-  void onlyTheStagesShortAndLongRepeatAFailedTestAndListItAsFlaky() throws Exception {
-    writeScript(".ci/tools", "");
-    write("target/test-logs/times.txt", "");
-    writeScript("talma", "case $* in *rerunFailingTestsCount=1*) echo 'FLAKY ATest' ;; esac");
-    String gate = run(0, ".ci/run short long");
-    String list = gate.substring(gate.indexOf("== flaky"));
-    assertEquals(2, list.lines().filter("FLAKY ATest"::equals).count(), gate);
-    String others = run(0, ".ci/run tests deep-durable deep-workflows");
-    assertFalse(others.contains("FLAKY"), others);
-  }
-
-  @Test
-  @EnabledOnOs(OS.LINUX)
-  void stageFlakyNamesATestThatFailsInOneRunAndRepeatsNothing() throws Exception {
-    writeScript(".ci/tools", "");
-    writeScript(
-        "talma",
-        "echo \"$*\" >>calls; [ $(grep -cx test calls) != 2 ] || { echo 'FAIL  ATest'; exit 1; }");
-    String output = run(1, "TALMA_RUNS=3 TALMA_BUSY_RUNS=1 .ci/run flaky");
-    assertEquals("flaky: run 2: ATest", output.lines().toList().getLast());
-    assertTrue(output.matches("(?s).*ok +run 3 of 3 \\(\\d+ s, beside a busy loop.*"), output);
-  }
-
-  @Test
-  @EnabledOnOs(OS.LINUX)
-  void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
-    writeScript(".ci/tools", "");
-    writeScript("talma", "case $* in test) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
-    List<String> lines = run(1, ".ci/run tests docs long").lines().toList();
-    assertEquals(
-        List.of("tests: ATest", "docs: documentation site", "long: it has ended with 3"),
-        lines.subList(lines.size() - 3, lines.size()));
   }
 }
