@@ -133,6 +133,8 @@
          tables of calls, causes that are thrown in one place and looked for in another, and methods
          that stand for a null of any type. -->
     <errorprone.checks.test>-Xep:ArrayRecordComponent:OFF -Xep:ExposedPrivateType:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:NullAway:OFF</errorprone.checks.test>
+    <!-- The paths of the tests that Error Prone checks. The gate names those that have changed. -->
+    <talma.checked.tests>.*</talma.checked.tests>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -496,7 +498,7 @@
   <profiles>
     <!-- -Dtalma.quick: no guards, and the tests under load run at a smaller size. Their JVMs live for
          seconds, so the optimizing compiler would cost more time than it saves. Much of their time goes into
-         loading classes, so they do not verify the bytecode. -->
+         loading classes, so they do not verify the bytecode, and collect no garbage to make room for code. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -505,7 +507,7 @@
         </property>
       </activation>
       <properties>
-        <talma.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
+        <talma.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
       </properties>
     </profile>
 
@@ -728,7 +730,7 @@
                     <compilerArgs combine.children="append">
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* ${errorprone.checks} ${errorprone.checks.test}</arg>
+                      <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.*|(?!${talma.checked.tests}).* ${errorprone.checks} ${errorprone.checks.test}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

@@ -1,4 +1,4 @@
-# Runs the gate for each change, and the deep tier after each merge.
+# Runs the gate for each change, and the deep tier after each merge. Each part is a job of its own.
 name: CI
 on:
   push:
@@ -10,12 +10,17 @@ permissions:
 
 jobs:
   gate:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint examples docs new, tests instruments, short, long]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # ReleasedNodeTest compiles the last release from the history
+          fetch-depth: 0 # the lint and several tests need the last release from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -25,8 +30,8 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases
-          key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
-      - run: .ci/run
+          key: releases-${{ matrix.part }}-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
+      - run: .ci/run ${{ matrix.part }}
 
   deep:
     name: ${{ matrix.part }}
@@ -34,13 +39,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [deep-durable, deep-workflows, deep-cluster]
+        part: [deep-durable, deep-workflows, deep-cluster, released-examples]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # ReleasedNodeTest compiles the last release from the history
+          fetch-depth: 0 # several tests need the last release from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -50,5 +55,5 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases
-          key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
+          key: releases-${{ matrix.part }}-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
       - run: .ci/run ${{ matrix.part }}

@@ -215,8 +215,14 @@ class TiersTest {
       assertTrue(Pattern.compile(call).matcher(stages).find(), "no stage runs " + tier.name);
     }
     assertEquals(
-        all("(?m)^deep=\\((.*)\\)", script).map(it -> it.replace(" ", ", ")).toList(),
-        all("part: \\[(.*)]", read(".github/workflows/ci.yml")).toList());
+        all("(?m)^(?:gate|deep)=\\((.*)\\)", script).map(TiersTest::sortedWords).toList(),
+        all("part: \\[(.*)]", read(".github/workflows/ci.yml"))
+            .map(TiersTest::sortedWords)
+            .toList());
+  }
+
+  private static List<String> sortedWords(String text) {
+    return Stream.of(text.split("[, ]+")).sorted().toList();
   }
 
   /// {@return the body of a stage of `.ci/run`, with those of the stages that it calls}
