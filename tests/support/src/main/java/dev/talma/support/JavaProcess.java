@@ -46,6 +46,7 @@ public final class JavaProcess {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    command.add("-XX:MetaspaceSize=128m"); // or the loading of classes causes full collections
     command.add("--enable-native-access=ALL-UNNAMED");
     for (String property : List.of("logback.configurationFile", "talma.log", "talma.patience")) {
       String value = System.getProperty(property);

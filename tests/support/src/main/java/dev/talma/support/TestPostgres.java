@@ -20,7 +20,7 @@ public final class TestPostgres {
 
   /// The server of all tests that do not kill it.
   private static final class Shared {
-    static final PostgresServer SERVER = launch();
+    static final PostgresServer SERVER = withoutAutovacuum(launch());
   }
 
   private TestPostgres() {}
@@ -30,6 +30,19 @@ public final class TestPostgres {
       return PostgresServer.startWithoutFlush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Autovacuum starts a process for each database once a minute, and the tests leave hundreds.
+  private static PostgresServer withoutAutovacuum(PostgresServer server) {
+    PGSimpleDataSource source = new PGSimpleDataSource();
+    source.setUrl(server.url());
+    try {
+      execute(source, "alter system set autovacuum = off");
+      execute(source, "select pg_reload_conf()");
+      return server;
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
     }
   }
 
