@@ -133,8 +133,8 @@
          tables of calls, causes that are thrown in one place and looked for in another, and methods
          that stand for a null of any type. -->
     <errorprone.checks.test>-Xep:ArrayRecordComponent:OFF -Xep:ExposedPrivateType:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:NullAway:OFF</errorprone.checks.test>
-    <!-- The paths of the tests that Error Prone checks. The gate names those that have changed. -->
-    <talma.checked.tests>.*</talma.checked.tests>
+    <!-- The paths of the tests that Error Prone skips. The gate names those of the last release. -->
+    <talma.released.tests>none</talma.released.tests>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -730,7 +730,7 @@
                     <compilerArgs combine.children="append">
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.*|(?!${talma.checked.tests}).* ${errorprone.checks} ${errorprone.checks.test}</arg>
+                      <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.*|${talma.released.tests} ${errorprone.checks} ${errorprone.checks.test}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

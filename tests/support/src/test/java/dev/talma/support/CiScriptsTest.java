@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,19 +95,21 @@ class CiScriptsTest extends ScriptProject {
     return Files.readString(root.resolve("arguments"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"spotlessFiles", "talma.checked.tests"})
-  void lintChecksTheChangedAndTheNewFiles(String property) throws Exception {
+  @Test
+  void lintChecksTheChangedAndTheNewFiles() throws Exception {
     release();
     write("modules/cron/src/test/java/a/CronTest.java", "changed");
     write("modules/cron/src/test/java/a/NewTest.java", "");
-    String option = "(?s).* -D" + Pattern.quote(property) + "=(\\S+) .*";
-    String files = argumentsOfLint().replaceFirst(option, "$1");
-    assertEquals(
-        List.of("/a/CronTest.java", "/a/NewTest.java"),
-        List.of("/a/CronTest.java", "/a/NewTest.java", "/a/ATest.java").stream()
-            .filter(Pattern.compile(files).asMatchPredicate())
-            .toList());
+    String arguments = argumentsOfLint();
+    assertEquals(List.of("CronTest", "NewTest"), classesIn("spotlessFiles", arguments));
+    assertEquals(List.of("ATest"), classesIn("talma.released.tests", arguments));
+  }
+
+  private static List<String> classesIn(String property, String arguments) {
+    String paths = arguments.replaceFirst("(?s).* -D" + property + "=(\\S+) .*", "$1");
+    return Stream.of("ATest", "CronTest", "NewTest")
+        .filter(name -> ("/a/" + name + ".java").matches(paths))
+        .toList();
   }
 
   @Test
