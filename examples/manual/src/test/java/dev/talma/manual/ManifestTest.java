@@ -27,7 +27,7 @@ class ManifestTest {
 
   @Test
   void referenceShowsTheWholeFile() throws IOException {
-    assertTrue(Files.readString(Path.of("../../docs/reference/deploys.md")).contains(text));
+    assertTrue(Files.readString(Path.of("../../docs/reference/kubernetes.md")).contains(text));
   }
 
   @ParameterizedTest
