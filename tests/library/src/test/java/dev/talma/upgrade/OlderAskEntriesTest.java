@@ -24,6 +24,18 @@ class OlderAskEntriesTest extends ReleasedDatabase {
     return since(10).stream().filter(it -> it.getParent().endsWith("version-10")).toList();
   }
 
+  /// Eve has had two asks, and their copies have the positions 2 and 3. Without its mark, the last copy
+  /// answers her third ask, which `ReleasedFormat10RequestsTest` expects to add a coin.
+  @Test
+  void copyWithoutItsMarkAnswersAnotherAsk() throws SQLException {
+    Damage.in("talma_reply", "body", "\"copy\"", "\"lost\"").applyTo(source);
+    var vaults = new Vaults();
+    vaults.receivers = List.of("eve", "eve", "eve");
+    startAfter(MINUTE, vaults.type);
+    system.actor(vaults.type, "ada").askOnce("share", new Vaults.Share());
+    assertEquals(2, system.actor(vaults.type, "eve").ask(new Vaults.Add(0)));
+  }
+
   @Test
   @Tag("DU-60")
   void retryGetsTheRepliesThatRelease13HasStored() throws SQLException {

@@ -107,6 +107,7 @@ final class ReleasedDataWriter {
     new Terminals().write(stores.get());
     Pantries.write(stores.get());
     Purses.write(stores);
+    new Subscriptions().write(stores.get());
     Shipments shipments = new Shipments();
     shipments.write(stores, source);
     OpenWork work = new OpenWork();

@@ -40,7 +40,6 @@ class ReleasedFormat10RequestsTest extends ReleasedDatabase {
     HIDDEN_FIELD_OF_EXCEPTION(Damage.inException("OverLimit.limit", "OverLimit.lost")),
     HASH_OF_NULLS_AND_COLLECTIONS(inHash("request hash")),
     HASH_OF_CLASSES_OF_COLLECTIONS(inHash("classes")),
-    MARK_OF_COPY(Damage.in("talma_reply", "body", "\"copy\"", "\"lost\"")),
     IDS_OF_PLAIN_ASKS(inIdsAt("eve")),
     IDS_OF_NESTED_ASKS(inIdsAt("zoe")),
     MARKER_OF_DEFERRED_REQUEST(Damage.in("talma_failure", "status", "BEGUN", "FAILING"));
@@ -73,8 +72,7 @@ class ReleasedFormat10RequestsTest extends ReleasedDatabase {
               this::exceptionsKeepTheirClassesAndFields;
           case HASH_OF_NULLS_AND_COLLECTIONS, HASH_OF_CLASSES_OF_COLLECTIONS ->
               this::onlyARequestWithTheSameNullsGetsTheFirstReply;
-          case MARK_OF_COPY, IDS_OF_PLAIN_ASKS ->
-              this::retryRepeatsOnlyTheAsksThatAReceiverHasNotHad;
+          case IDS_OF_PLAIN_ASKS -> this::retryRepeatsOnlyTheAsksThatAReceiverHasNotHad;
           case IDS_OF_NESTED_ASKS -> this::retryDoesNotRepeatNestedAsks;
           case MARKER_OF_DEFERRED_REQUEST -> this::deferredRequestWithoutAnAnswerIsParked;
         };
@@ -168,7 +166,8 @@ class ReleasedFormat10RequestsTest extends ReleasedDatabase {
         .where("type = 'pantry'");
   }
 
-  /// {@return a damage of the ids by which a vault knows its requests} The copies for release 13 stay.
+  /// {@return a damage of the ids by which a vault knows its requests} The copies for release 13, which
+  /// only `version-10` has, stay.
   private static Damage inIdsAt(String vault) {
     return Damage.in("talma_reply", "request", "ask/", "lost/")
         .where("type = 'vault' and name = '" + vault + "'")

@@ -35,6 +35,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var rentals = new Rentals();
     var shipments = new Shipments();
     var claims = new Claims();
+    var subscriptions = new Subscriptions();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -77,7 +78,10 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 claims.claim.actors(),
                 new Terminals().type,
                 Pantries.TYPE,
-                Pantries.CELLAR)
+                Pantries.CELLAR,
+                subscriptions.subscription,
+                subscriptions.account,
+                subscriptions.billing.actors())
             .withIgnored( // these need Jackson, or are unreadable on purpose
                 "locker-fee",
                 "locker-tenant",

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// Further data that are stored from `version-10` on: the fields of a rejection, both entries of a plain
+/// Further data that are stored from `version-10` on: the fields of a rejection, the entries of a plain
 /// ask, the ids of nested asks, and the marker of a deferred request. Do not rename these types and classes.
 final class Vaults {
   sealed interface Vault {}

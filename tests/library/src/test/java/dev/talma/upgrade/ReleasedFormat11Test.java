@@ -1,0 +1,139 @@
+package dev.talma.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.testkit.Await;
+import dev.talma.upgrade.Subscriptions.Bill;
+import dev.talma.upgrade.Subscriptions.Price;
+import dev.talma.upgrade.Subscriptions.Renew;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Continues the [Subscriptions]. Each fact has a check, and a damage that the check has to notice.
+@ParameterizedClass
+@MethodSource("databases")
+class ReleasedFormat11Test extends ReleasedDatabase {
+  enum Fact {
+    ENTER_TIMEOUTS(inPaidState("\"enterTimeouts\"", "\"lost\"")),
+    STATE_OF_ENTER_TIMEOUTS(inPaidState("\"open\",\"areSet\"", "\"late\",\"areSet\"")),
+    ENTER_TIMEOUTS_ARE_SET(inPaidState("\"areSet\":true", "\"areSet\":false")),
+    NO_TIMEOUT_IS_LEFT(inPaidState("\"anyLeft\":false", "\"anyLeft\":true")),
+    ZONE_IN_TIMEOUT(Damage.in("talma_timer", "message", "Berlin", "Paris")),
+    SORTED_LOOP(Damage.in("talma_entry", "tag", "inOrder ", "lost ")),
+    REPEATED_CALL(Damage.in("talma_entry", "tag", " attempt 2", " lost 2")),
+    SECOND_HASH(inHash("\"lost\":")),
+    VALUE_OF_SECOND_HASH(inHash("\"converted\":\"0\",\"lost\":"));
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+    private final Damage damage;
+
+    Fact(Damage damage) {
+      this.damage = damage;
+    }
+  }
+
+  private final Subscriptions shop = new Subscriptions();
+
+  static List<Path> databases() throws IOException {
+    return since(11);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("long")
+  void damagedFactFailsItsCheck(Fact fact) throws SQLException {
+    fact.damage.applyTo(source);
+    Executable check =
+        switch (fact) {
+          case ENTER_TIMEOUTS,
+              STATE_OF_ENTER_TIMEOUTS,
+              ENTER_TIMEOUTS_ARE_SET,
+              NO_TIMEOUT_IS_LEFT ->
+              this::repeatedEnterEventSetsNoTimeoutAgain;
+          case ZONE_IN_TIMEOUT -> this::timeoutComesWithItsZone;
+          case SORTED_LOOP -> this::loopStaysSorted;
+          case REPEATED_CALL -> this::replayGetsTheReplyToTheRepeatedCall;
+          case SECOND_HASH, VALUE_OF_SECOND_HASH ->
+              this::onlyAPlainAskWithTheSameConvertedValueGetsTheFirstReply;
+        };
+    assertThrows(AssertionError.class, check);
+  }
+
+  @Test
+  @Tag("gate")
+  void repeatedEnterEventSetsNoTimeoutAgain() {
+    startAfter(MINUTE, shop.types());
+    system.actor(shop.subscription, "paid").ask(new Renew(ZoneId.of("Asia/Tokyo")));
+    advanceUntil(() -> assertTrue(shop.timeouts.contains("renewal in Asia/Tokyo")));
+    assertFalse(shop.timeouts.contains("letter"));
+  }
+
+  @Test
+  @Tag("gate")
+  void timeoutComesWithItsZone() {
+    startAfter(MINUTE, shop.types());
+    advanceUntil(() -> assertFalse(shop.timeouts.isEmpty()));
+    assertEquals(List.of("renewal in Europe/Berlin"), shop.timeouts);
+  }
+
+  @Test
+  @Tag("gate")
+  void loopStaysSorted() {
+    assertEquals("[ada, bob, eve]", resultOf("loop"));
+  }
+
+  @Test
+  @Tag("gate")
+  void replayGetsTheReplyToTheRepeatedCall() {
+    assertEquals("4711", resultOf("fee"));
+    assertEquals(List.of(), shop.bookings);
+  }
+
+  @Test
+  @Tag("gate")
+  void onlyAPlainAskWithTheSameConvertedValueGetsTheFirstReply() {
+    startAfter(MINUTE, shop.types());
+    assertEquals("900", system.actor(shop.account, "ada").askOnce("bill", new Bill()));
+    shop.price = new Price(901);
+    assertEquals(
+        "ReusedIdException", system.actor(shop.account, "bob").askOnce("bill", new Bill()));
+    assertEquals(List.of(), shop.bookings);
+  }
+
+  private String resultOf(String name) {
+    startAfter(MINUTE, shop.types());
+    var open = shop.billing.on(system, name);
+    open.deliver("1", "close");
+    Await.until(
+        "the function has ended",
+        PATIENCE,
+        () -> Set.of(Phase.DONE, Phase.STUCK).contains(open.status().phase()));
+    assertEquals(Phase.DONE, open.status().phase());
+    return open.result(PATIENCE);
+  }
+
+  private static Damage inPaidState(String intact, String damaged) {
+    return Damage.in("talma_state", "body", intact, damaged)
+        .where("type = 'subscription' and name = 'paid'");
+  }
+
+  private static Damage inHash(String damaged) {
+    return Damage.in("talma_reply", "body", "\"converted\":", damaged)
+        .where("type = 'subscription-account' and name = 'sales'");
+  }
+}
