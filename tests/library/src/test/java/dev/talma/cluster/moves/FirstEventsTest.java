@@ -210,11 +210,11 @@ class FirstEventsTest {
   @Test
   @Tag("C-73")
   void timeoutOfInitThatCannotMoveFailsTheStart() {
-    record Unsendable() {}
+    record Unsendable(Runnable task) {}
     class Waiting extends GenStateMachine<Shop, String, Integer> {
       @Override
       protected MachineInit<String, Integer> init() {
-        return ok("open", 0, stateTimeout(Duration.ofHours(1), new Unsendable()));
+        return ok("open", 0, stateTimeout(Duration.ofHours(1), new Unsendable(() -> {})));
       }
 
       @Override
