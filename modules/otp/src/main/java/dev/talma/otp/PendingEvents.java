@@ -109,6 +109,10 @@ final class PendingEvents<M> {
     ctx.onRollback(() -> zeroTimeouts.remove(key, event));
   }
 
+  boolean hasZeroTimeout(TimeoutKey key) {
+    return zeroTimeouts.containsKey(key);
+  }
+
   boolean removeZeroTimeout(TimeoutKey key) {
     return zeroTimeouts.remove(key) != null;
   }

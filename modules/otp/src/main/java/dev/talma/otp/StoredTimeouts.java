@@ -42,7 +42,7 @@ final class StoredTimeouts<M> {
         .map(Context.Reminder::due);
   }
 
-  /// Called at a transition, before its enter event.
+  /// Called at a transition, before its enter event, and if that event has set a timeout of zero.
   ///
   /// @param hasEnterEvent whether that event follows
   void onEntering(Object state, boolean hasEnterEvent) {

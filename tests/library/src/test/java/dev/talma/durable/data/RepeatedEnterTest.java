@@ -75,6 +75,9 @@ class RepeatedEnterTest {
   private Instant now = Instant.EPOCH;
   private volatile AtLetter atLetter = AtLetter.NOTHING;
   private volatile Duration delay = LETTER;
+  private final AtomicBoolean failsToSend = new AtomicBoolean();
+  private final List<Instant> polls = new CopyOnWriteArrayList<>();
+  private volatile boolean hasPoll;
   private volatile boolean hasExpiry;
   private volatile boolean hasFurtherActions;
   private UnaryOperator<ActorType<Step>> options = it -> it;
@@ -95,6 +98,10 @@ class RepeatedEnterTest {
       return switch (event) {
         case Event.Enter<Step> _ -> enter();
         case Event.Timeout<Step>(Object name, _) when name.equals("letter") -> letter(state, n);
+        case Event.StateTimeout<Step> _ -> {
+          polls.add(ctx().system().settings().timeSource().now());
+          yield keepStateAndData(); // the answer, which would repeat the state, never comes
+        }
         case Event.Call<Step>(Step step) -> keepStateAndData(reply(step, state));
         case Event.Info<Step>(Step step) ->
             switch (step) {
@@ -117,6 +124,9 @@ class RepeatedEnterTest {
         throw new IllegalStateException("the warehouse does not answer");
       }
       List<Action> actions = new ArrayList<>(List.of(timeout("letter", delay)));
+      if (hasPoll) {
+        actions.add(stateTimeout(Duration.ofSeconds(10)));
+      }
       if (hasExpiry) {
         actions.add(timeout("expiry", Duration.ofDays(14)));
       }
@@ -128,6 +138,10 @@ class RepeatedEnterTest {
     }
 
     private Transition<String, Integer> letter(String state, int sent) {
+      if (failsToSend.getAndSet(false)) {
+        ctx().stored();
+        throw new IllegalStateException("the printer does not answer");
+      }
       letters.add(state);
       switch (atLetter) {
         case REJECT -> throw new NoAddress();
@@ -218,6 +232,61 @@ class RepeatedEnterTest {
     delay = LETTER.negated();
     load();
     load();
+    assertEquals(List.of(OPEN), letters);
+  }
+
+  /// The enter event computes `max(0, due - now)`.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("DU-64")
+  void clampedTimeoutComesOnce(boolean isOverdueAtFirst) {
+    delay = isOverdueAtFirst ? Duration.ZERO : LETTER;
+    load();
+    delay = Duration.ZERO;
+    load();
+    load();
+    assertEquals(List.of(OPEN), letters);
+    load(Step.REPEAT);
+    load();
+    assertEquals(List.of(OPEN, OPEN), letters);
+  }
+
+  @Test
+  @Tag("DU-64")
+  void timeoutOfZeroComesAgainIfItsEventFailsAfterACommit() {
+    delay = Duration.ZERO;
+    hasExpiry = true;
+    load();
+    failsToSend.set(true);
+    load(Step.ESCALATE);
+    load();
+    assertEquals(List.of(OPEN, "late"), letters);
+  }
+
+  @Test
+  @Tag("DU-64")
+  void machineThatHasStoppedAtATimeoutOfZeroGetsItAgain() {
+    load();
+    delay = Duration.ZERO;
+    atLetter = AtLetter.STOP_LATER;
+    load(Step.REPEAT);
+    atLetter = AtLetter.NOTHING;
+    load();
+    assertEquals(List.of(OPEN, OPEN, OPEN), letters);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("DU-64")
+  void endedStateTimeoutReturnsOnlyIfTheMachineAlwaysRuns(boolean alwaysRuns) {
+    hasPoll = true;
+    options = it -> alwaysRuns ? it.withAlwaysRunning("7") : it;
+    load();
+    run(Duration.ofSeconds(1));
+    load();
+    assertEquals(
+        alwaysRuns ? List.of(10L, 40L) : List.of(10L),
+        polls.stream().map(Instant::getEpochSecond).toList());
     assertEquals(List.of(OPEN), letters);
   }
 
