@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class StateFields {
   private static final int IGNORED = Modifier.TRANSIENT | Modifier.VOLATILE;
 
-  private record OfClass(List<Field> all, List<Field> properties) {}
+  private record OfClass(List<Field> all, List<Field> properties, List<Field> readable) {}
 
   private static final ClassValue<OfClass> BY_CLASS =
       new ClassValue<>() {
@@ -25,9 +25,11 @@ final class StateFields {
           List<Field> all = List.of();
           try {
             all = fieldsOf(type);
-            return new OfClass(all, all.isEmpty() ? all : propertiesOf(type, all));
+            return all.isEmpty()
+                ? new OfClass(all, all, all)
+                : new OfClass(all, propertiesOf(type, all, false), propertiesOf(type, all, true));
           } catch (LinkageError _) { // a field or a method has the class of a missing library
-            return new OfClass(all, List.of());
+            return new OfClass(all, List.of(), List.of());
           }
         }
       };
@@ -45,6 +47,12 @@ final class StateFields {
     return BY_CLASS.get(type).properties;
   }
 
+  /// {@return the [#properties], and the fields with only a getter} Such a getter may set its field at the
+  /// first call. So another object in that field is no change, but a change within that object is one.
+  static List<Field> readable(Class<?> type) {
+    return BY_CLASS.get(type).readable;
+  }
+
   private static List<Field> fieldsOf(Class<?> type) {
     if (Enum.class.isAssignableFrom(type)
         || ActorRef.class.isAssignableFrom(type)
@@ -58,7 +66,8 @@ final class StateFields {
         .toList();
   }
 
-  private static List<Field> propertiesOf(Class<?> type, List<Field> fields) {
+  private static List<Field> propertiesOf(
+      Class<?> type, List<Field> fields, boolean isGetterEnough) {
     List<Method> methods =
         Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
             .flatMap(it -> Stream.of(it.getDeclaredMethods()))
@@ -71,16 +80,21 @@ final class StateFields {
     return fields.stream()
         .filter(field ->
             Modifier.isPublic(field.getModifiers())
-                || methods.stream().anyMatch(it -> exposes(it, field)))
+                || methods.stream().anyMatch(it -> exposes(it, field, isGetterEnough)))
         .toList();
   }
 
   /// A field that is not final needs a setter, because a getter alone may compute its value at the first call.
-  private static boolean exposes(Method method, Field field) {
+  private static boolean exposes(Method method, Field field, boolean isGetterEnough) {
     boolean isFinal = Modifier.isFinal(field.getModifiers());
+    return ((isFinal || isGetterEnough) && isAccessor(method, field, "get", 0))
+        || (!isFinal && isAccessor(method, field, "set", 1));
+  }
+
+  private static boolean isAccessor(Method method, Field field, String prefix, int parameters) {
     return !Modifier.isPrivate(method.getModifiers())
-        && method.getParameterCount() == (isFinal ? 0 : 1)
+        && method.getParameterCount() == parameters
         && (method.getName().equals(field.getName())
-            || method.getName().equalsIgnoreCase((isFinal ? "get" : "set") + field.getName()));
+            || method.getName().equalsIgnoreCase(prefix + field.getName()));
   }
 }

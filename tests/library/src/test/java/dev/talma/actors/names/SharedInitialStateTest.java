@@ -69,6 +69,27 @@ class SharedInitialStateTest {
     }
   }
 
+  @SuppressWarnings("FieldCanBeFinal") // as in a typical bean
+  static final class WithGetterOfVariable {
+    private List<String> items = new ArrayList<>();
+
+    List<String> getItems() {
+      return items;
+    }
+  }
+
+  /// Replaces its empty list at the first call.
+  static final class LazyList {
+    private List<String> items = new ArrayList<>();
+
+    List<String> getItems() {
+      if (items.isEmpty()) {
+        items = new ArrayList<>(List.of("tea"));
+      }
+      return items;
+    }
+  }
+
   static final class WithField {
     public int total;
   }
@@ -227,6 +248,7 @@ class SharedInitialStateTest {
             Collections.synchronizedMap(new HashMap<String, Integer>()), it -> it.put("tea", 1)),
         new Shared<>(new WithSetter(), it -> it.setTotal(it.total + 1)),
         new Shared<>(new WithGetter(), it -> it.getItems().add("tea")),
+        new Shared<>(new WithGetterOfVariable(), it -> it.getItems().add("tea")),
         new Shared<>(new WithField(), it -> it.total++),
         new Shared<>(new long[1_000_000], it -> it[999]++));
   }
@@ -247,6 +269,7 @@ class SharedInitialStateTest {
     return Stream.of(
         new Shared<>(new Prices(), Prices::lookUp),
         new Shared<>(new Lazy(), it -> assertEquals("tea", it.getText())),
+        new Shared<>(new LazyList(), it -> assertEquals(List.of("tea"), it.getItems())),
         new Shared<>(new Outbox(), Outbox::send),
         new Shared<>(new LinkedBlockingQueue<String>(), it -> it.add("job")),
         new Shared<>(new AtomicInteger(), AtomicInteger::incrementAndGet),
