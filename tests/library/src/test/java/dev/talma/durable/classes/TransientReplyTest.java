@@ -3,6 +3,7 @@ package dev.talma.durable.classes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,10 +18,12 @@ import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +38,9 @@ class TransientReplyTest {
     transient List<String> warnings = new ArrayList<>();
     transient Runnable service;
     transient Account partner;
+    transient Map<String, Account> index;
+    transient Limit limit;
+    final transient Map<String, Integer> cache = new ConcurrentHashMap<>();
 
     @JsonCreator
     Account(@JsonProperty("name") String name) {
@@ -56,6 +62,8 @@ class TransientReplyTest {
       return name.hashCode();
     }
   }
+
+  record Limit(int cents) {}
 
   record Page(
       List<Account> list, Set<Account> set, Map<String, Account> map, Optional<Account> first) {
@@ -123,7 +131,7 @@ class TransientReplyTest {
 
   @Test
   @Tag("DU-65")
-  void listIsCopiedAndServiceIsSharedAndReferenceStaysWithinTheReply() {
+  void listIsCopiedAndServiceIsLeftOutAndReferenceStaysWithinTheReply() {
     ada.warnings.add("overdrawn");
     ada.service = () -> {};
     ada.partner = bob;
@@ -133,8 +141,31 @@ class TransientReplyTest {
 
     Account copy = page.list.getFirst();
     assertEquals(List.of("overdrawn"), copy.warnings);
-    assertSame(ada.service, copy.service);
+    assertNull(copy.service);
     assertSame(page.list.getLast(), copy.partner);
+  }
+
+  @Test
+  @Tag("DU-65")
+  void indexLeadsToThePartsOfTheReplyAndConcurrentCacheIsNew() {
+    ada.index = new HashMap<>(Map.of("bob", bob));
+    ada.limit = new Limit(500);
+    ada.cache.put("tea", 1);
+
+    Page page = bank.ask(new Show());
+
+    Account copy = page.list.getFirst();
+    assertSame(page.list.getLast(), copy.index.get("bob"));
+    assertEquals(500, copy.limit.cents());
+    assertEquals(Map.of(), copy.cache);
+  }
+
+  @Test
+  @Tag("DU-65")
+  void indexOfAnObjectOutsideOfTheReplyIsLeftOut() {
+    ada.index = Map.of("bob", bob, "eve", new Account("eve"));
+
+    assertNull(bank.ask(new Show()).list.getFirst().index);
   }
 
   @Test

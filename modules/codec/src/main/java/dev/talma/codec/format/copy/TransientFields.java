@@ -1,5 +1,6 @@
 package dev.talma.codec.format.copy;
 
+import dev.talma.ActorRef;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.NamedType;
@@ -7,6 +8,7 @@ import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.NestedTypes;
 import dev.talma.codec.format.types.TypeNormalizer;
 import dev.talma.plumbing.Values;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -14,19 +16,24 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a copy that was made as by a load the `transient` fields of its original.
 ///
 /// The walk first pairs each part of the original with its copy, and sets the fields afterwards. So the
 /// `transient` reference from a line to its order leads to the copy of that order.
+///
+/// The copy shares nothing mutable with its original. So a field whose value cannot be copied completely,
+/// such as a lambda or a concurrent cache, keeps what the load has made.
 @SuppressWarnings("ReferenceEquality") // a copy shares its immutable parts
 public final class TransientFields {
   /// A `$` marks the bookkeeping of a generated class, such as the session of a JPA entity.
@@ -40,6 +47,13 @@ public final class TransientFields {
               .toList();
         }
       };
+
+  /// Stands for a value that cannot be copied completely.
+  private static final Object NO_COPY = new Object();
+
+  private static final Set<Class<?>> PLAIN_CONTAINERS =
+      Set.of(
+          ArrayList.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
 
   private record Missing(Object copy, Field field, @Nullable Object value) {}
 
@@ -63,19 +77,90 @@ public final class TransientFields {
   }
 
   /// Sets the fields of a copy.
-  ///
-  /// @param copier copies the value of such a field, unless that value is a part of the original
-  public static void copy(Object original, Object copy, UnaryOperator<Object> copier) {
+  public static void copy(Object original, Object copy) {
     try {
       var walk = new TransientFields();
       walk.pair(original, copy);
       for (Missing each : walk.missing) {
-        Object value = each.value == null ? null : walk.copies.computeIfAbsent(each.value, copier);
-        each.field.set(each.copy, each.field.getType().isInstance(value) ? value : each.value);
+        Object value = walk.copyOf(each.value);
+        Class<?> type = each.field.getType();
+        if (value != NO_COPY && (value == each.value || type.isInstance(value))) {
+          each.field.set(each.copy, value);
+        }
       }
     } catch (IllegalAccessException e) {
       throw new AssertionError("the fields are accessible, and none belongs to a record", e);
     }
+  }
+
+  private @Nullable Object copyOf(@Nullable Object value) throws IllegalAccessException {
+    if (value == null || Values.isSimple(value.getClass()) || value instanceof ActorRef<?>) {
+      return value;
+    }
+    Object copy = copies.putIfAbsent(value, NO_COPY); // ends the walk if a list contains itself
+    if (copy == null) {
+      copy = newCopyOf(value);
+      copies.put(value, copy);
+    }
+    return copy;
+  }
+
+  private Object newCopyOf(Object value) throws IllegalAccessException {
+    Class<?> type = value.getClass();
+    boolean isFixed = Values.isFixed(value);
+    boolean isPlain = isFixed || PLAIN_CONTAINERS.contains(type);
+    List<@Nullable Object> parts = new ArrayList<>();
+    return switch (value) {
+      case Record _ -> isImmutable(value) ? value : NO_COPY;
+      case Optional<?> held ->
+          copyAll(held.stream().toList(), parts) ? parts.stream().findFirst() : NO_COPY;
+      case List<?> all when isPlain && copyAll(all, parts) ->
+          isFixed ? Collections.unmodifiableList(parts) : parts;
+      case Set<?> all when isPlain && copyAll(all, parts) -> {
+        Set<@Nullable Object> set = new LinkedHashSet<>(parts);
+        yield isFixed ? Collections.unmodifiableSet(set) : set;
+      }
+      case Map<?, ?> all
+          when isPlain && copyAll(all.keySet(), parts) && copyAll(all.values(), parts) -> {
+        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        int size = parts.size() / 2;
+        for (int i = 0; i < size; i++) {
+          map.put(parts.get(i), parts.get(size + i));
+        }
+        yield isFixed ? Collections.unmodifiableMap(map) : map;
+      }
+      case Object _ when type.isArray() && Values.isSimple(type.componentType()) -> {
+        int length = Array.getLength(value);
+        Object array = Array.newInstance(type.componentType(), length);
+        System.arraycopy(value, 0, array, 0, length);
+        yield array;
+      }
+      default -> NO_COPY;
+    };
+  }
+
+  /// {@return false if an element cannot be copied}
+  private boolean copyAll(Collection<?> all, List<@Nullable Object> target)
+      throws IllegalAccessException {
+    for (Object each : all) {
+      Object copy = copyOf(each);
+      if (copy == NO_COPY) {
+        return false;
+      }
+      target.add(copy);
+    }
+    return true;
+  }
+
+  private boolean isImmutable(Object record) throws IllegalAccessException {
+    List<Field> fields = FIELDS.get(record.getClass());
+    for (Field each : fields) {
+      Object part = each.get(record);
+      if (copyOf(part) != part) {
+        return false;
+      }
+    }
+    return fields.size() == record.getClass().getRecordComponents().length;
   }
 
   private void pair(@Nullable Object original, @Nullable Object copy)
