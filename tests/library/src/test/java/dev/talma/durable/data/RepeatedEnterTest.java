@@ -78,6 +78,7 @@ class RepeatedEnterTest {
   private final AtomicBoolean failsToSend = new AtomicBoolean();
   private final List<Instant> polls = new CopyOnWriteArrayList<>();
   private volatile boolean hasPoll;
+  private volatile Duration pollDelay = Duration.ofSeconds(10);
   private volatile boolean hasExpiry;
   private volatile boolean hasFurtherActions;
   private UnaryOperator<ActorType<Step>> options = it -> it;
@@ -125,7 +126,7 @@ class RepeatedEnterTest {
       }
       List<Action> actions = new ArrayList<>(List.of(timeout("letter", delay)));
       if (hasPoll) {
-        actions.add(stateTimeout(Duration.ofSeconds(10)));
+        actions.add(stateTimeout(pollDelay));
       }
       if (hasExpiry) {
         actions.add(timeout("expiry", Duration.ofDays(14)));
@@ -287,6 +288,18 @@ class RepeatedEnterTest {
     assertEquals(
         alwaysRuns ? List.of(10L, 40L) : List.of(10L),
         polls.stream().map(Instant::getEpochSecond).toList());
+    assertEquals(List.of(OPEN), letters);
+  }
+
+  @Test
+  @Tag("DU-64")
+  void stateTimeoutOfZeroBeginsTheWorkAtEachLoad() {
+    hasPoll = true;
+    pollDelay = Duration.ZERO;
+    load();
+    int before = polls.size();
+    load();
+    assertEquals(before + 1, polls.size());
     assertEquals(List.of(OPEN), letters);
   }
 
