@@ -147,7 +147,7 @@ class TransientReplyTest {
 
   @Test
   @Tag("DU-65")
-  void indexLeadsToThePartsOfTheReplyAndConcurrentCacheIsNew() {
+  void indexLeadsToThePartsOfTheReplyAndConcurrentCacheIsACopy() {
     ada.index = new HashMap<>(Map.of("bob", bob));
     ada.limit = new Limit(500);
     ada.cache.put("tea", 1);
@@ -157,7 +157,9 @@ class TransientReplyTest {
     Account copy = page.list.getFirst();
     assertSame(page.list.getLast(), copy.index.get("bob"));
     assertEquals(500, copy.limit.cents());
-    assertEquals(Map.of(), copy.cache);
+    assertEquals(Map.of("tea", 1), copy.cache);
+    copy.cache.clear();
+    assertEquals(Map.of("tea", 1), bank.ask(new Show()).list.getFirst().cache);
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a copy that was made as by a load the `transient` fields of its original.
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// `transient` reference from a line to its order leads to the copy of that order.
 ///
 /// The copy shares nothing mutable with its original. So a field whose value cannot be copied completely,
-/// such as a lambda or a concurrent cache, keeps what the load has made.
+/// such as a lambda or a service, keeps what the load has made.
 @SuppressWarnings("ReferenceEquality") // a copy shares its immutable parts
 public final class TransientFields {
   /// A `$` marks the bookkeeping of a generated class, such as the session of a JPA entity.
@@ -53,7 +54,12 @@ public final class TransientFields {
 
   private static final Set<Class<?>> PLAIN_CONTAINERS =
       Set.of(
-          ArrayList.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
+          ArrayList.class,
+          HashSet.class,
+          LinkedHashSet.class,
+          HashMap.class,
+          LinkedHashMap.class,
+          ConcurrentHashMap.class);
 
   private record Missing(Object copy, Field field, @Nullable Object value) {}
 
@@ -122,7 +128,8 @@ public final class TransientFields {
       }
       case Map<?, ?> all
           when isPlain && copyAll(all.keySet(), parts) && copyAll(all.values(), parts) -> {
-        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        Map<@Nullable Object, @Nullable Object> map =
+            value instanceof ConcurrentHashMap ? new ConcurrentHashMap<>() : new LinkedHashMap<>();
         int size = parts.size() / 2;
         for (int i = 0; i < size; i++) {
           map.put(parts.get(i), parts.get(size + i));
