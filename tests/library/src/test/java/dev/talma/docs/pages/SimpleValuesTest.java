@@ -44,7 +44,6 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Currency;
-import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -241,10 +240,9 @@ class SimpleValuesTest {
   }
 
   @Test
-  @SuppressWarnings("JavaUtilDate") // it stands for the mutable classes of the JDK
   void mutableValuesAreNeitherSimpleNorFixed() {
     for (Object each :
-        List.of(new Date(), new int[0], Collections.unmodifiableList(new ArrayList<>()))) {
+        List.of(new StringBuilder(), new int[0], Collections.unmodifiableList(new ArrayList<>()))) {
       assertFalse(
           Values.isSimple(each.getClass()) || Values.isFixed(each), each.getClass()::getName);
       assertThrows(IllegalArgumentException.class, () -> beginningWith(each));

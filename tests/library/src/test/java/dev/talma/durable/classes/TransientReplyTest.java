@@ -171,6 +171,7 @@ class TransientReplyTest {
   }
 
   @Test
+  @Tag("DU-65")
   void firstReplyToAskOnceEqualsItsRepetition() {
     assertFalse(bank.askOnce("1", new Show()).list.getFirst().isBlocked);
     assertFalse(bank.askOnce("1", new Show()).list.getFirst().isBlocked);
