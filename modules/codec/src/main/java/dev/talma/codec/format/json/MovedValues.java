@@ -19,19 +19,6 @@ import java.util.function.UnaryOperator;
 ///
 /// *Threading*: any thread.
 final class MovedValues implements ClassCheck.MovedValueCodec {
-  /// Whether a class has the `equals` of `Object`. No copy equals such a key, so none has to be made.
-  private static final ClassValue<Boolean> HAS_IDENTITY =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          try {
-            return type.getMethod("equals", Object.class).getDeclaringClass() == Object.class;
-          } catch (NoSuchMethodException | LinkageError _) {
-            return true; // its methods cannot be inspected, so it cannot be written either
-          }
-        }
-      };
-
   private final UndeclaredValueFormat format;
 
   MovedValues(References references) {
@@ -80,9 +67,6 @@ final class MovedValues implements ClassCheck.MovedValueCodec {
   /// See [ClassCheck#textOfKey]. The copy shows a class that is compared by identity, and a converter
   /// that encrypts with a random salt.
   Optional<String> textOfKey(Object key) {
-    if (HAS_IDENTITY.get(key.getClass())) {
-      return Optional.empty();
-    }
     try {
       String text = write(key);
       Object copy = read(text, _ -> Values.declaredClass(key));
