@@ -42,6 +42,7 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.List;
@@ -242,7 +243,7 @@ class SimpleValuesTest {
   @Test
   void mutableValuesAreNeitherSimpleNorFixed() {
     for (Object each :
-        List.of(new StringBuilder(), new int[0], Collections.unmodifiableList(new ArrayList<>()))) {
+        List.of(new BitSet(), new int[0], Collections.unmodifiableList(new ArrayList<>()))) {
       assertFalse(
           Values.isSimple(each.getClass()) || Values.isFixed(each), each.getClass()::getName);
       assertThrows(IllegalArgumentException.class, () -> beginningWith(each));
