@@ -117,6 +117,7 @@ publish() {
   find_repository "${1:-}"
   shift
   find_jdk
+  need_node
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   trap 'exit 130' INT

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +64,7 @@ class TransientReplyTest {
     }
   }
 
-  record Limit(int cents) {}
+  record Limit(int cents, List<String> shops) {}
 
   record Page(
       List<Account> list, Set<Account> set, Map<String, Account> map, Optional<Account> first) {
@@ -131,9 +132,8 @@ class TransientReplyTest {
 
   @Test
   @Tag("DU-65")
-  void listIsCopiedAndServiceIsLeftOutAndReferenceStaysWithinTheReply() {
+  void listIsCopiedAndReferenceStaysWithinTheReply() {
     ada.warnings.add("overdrawn");
-    ada.service = () -> {};
     ada.partner = bob;
 
     Page page = bank.ask(new Show());
@@ -141,7 +141,6 @@ class TransientReplyTest {
 
     Account copy = page.list.getFirst();
     assertEquals(List.of("overdrawn"), copy.warnings);
-    assertNull(copy.service);
     assertSame(page.list.getLast(), copy.partner);
   }
 
@@ -149,7 +148,7 @@ class TransientReplyTest {
   @Tag("DU-65")
   void indexLeadsToThePartsOfTheReplyAndConcurrentCacheIsACopy() {
     ada.index = new HashMap<>(Map.of("bob", bob));
-    ada.limit = new Limit(500);
+    ada.limit = new Limit(500, List.of("bakery"));
     ada.cache.put("tea", 1);
 
     Page page = bank.ask(new Show());
@@ -160,6 +159,25 @@ class TransientReplyTest {
     assertEquals(Map.of("tea", 1), copy.cache);
     copy.cache.clear();
     assertEquals(Map.of("tea", 1), bank.ask(new Show()).list.getFirst().cache);
+  }
+
+  @Test
+  @Tag("DU-65")
+  void serviceIsLeftOut() {
+    ada.service = () -> {};
+
+    assertNull(bank.ask(new Show()).list.getFirst().service);
+  }
+
+  @Test
+  @Tag("DU-65")
+  void flagDoesNotArriveWithoutTheIndexThatItMayDescribe() {
+    ada.index = new TreeMap<>(Map.of("bob", bob));
+
+    Account copy = bank.ask(new Show()).list.getFirst();
+
+    assertNull(copy.index);
+    assertFalse(copy.isBlocked);
   }
 
   @Test

@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// The walk first pairs each part of the original with its copy, and sets the fields afterwards. So the
 /// `transient` reference from a line to its order leads to the copy of that order.
 ///
-/// The copy shares nothing mutable with its original. So a field whose value cannot be copied completely,
-/// such as a lambda or a service, keeps what the load has made.
+/// The copy shares nothing mutable with its original. If the value of one field cannot be copied
+/// completely, all fields of that object keep what the load has made: a flag `isIndexed` must not arrive
+/// without its index.
 @SuppressWarnings("ReferenceEquality") // a copy shares its immutable parts
 public final class TransientFields {
   /// A `$` marks the bookkeeping of a generated class, such as the session of a JPA entity.
@@ -61,14 +62,16 @@ public final class TransientFields {
           LinkedHashMap.class,
           ConcurrentHashMap.class);
 
-  private record Missing(Object copy, Field field, @Nullable Object value) {}
+  private record Missing(Field field, @Nullable Object value) {}
+
+  private record Incomplete(Object copy, List<Missing> fields) {}
 
   private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
 
   /// An object that the original has in two places can have two copies.
   private final Set<Object> visitedCopies = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private final List<Missing> missing = new ArrayList<>();
+  private final List<Incomplete> incomplete = new ArrayList<>();
 
   private TransientFields() {}
 
@@ -87,15 +90,25 @@ public final class TransientFields {
     try {
       var walk = new TransientFields();
       walk.pair(original, copy);
-      for (Missing each : walk.missing) {
-        Object value = walk.copyOf(each.value);
-        Class<?> type = each.field.getType();
-        if (value != NO_COPY && (value == each.value || type.isInstance(value))) {
-          each.field.set(each.copy, value);
-        }
+      for (Incomplete each : walk.incomplete) {
+        walk.complete(each);
       }
     } catch (IllegalAccessException e) {
       throw new AssertionError("the fields are accessible, and none belongs to a record", e);
+    }
+  }
+
+  private void complete(Incomplete object) throws IllegalAccessException {
+    List<Missing> copied = new ArrayList<>();
+    for (Missing each : object.fields) {
+      Object value = copyOf(each.value);
+      if (value == NO_COPY || (value != each.value && !each.field.getType().isInstance(value))) {
+        return;
+      }
+      copied.add(new Missing(each.field, value));
+    }
+    for (Missing each : copied) {
+      each.field.set(object.copy, each.value);
     }
   }
 
@@ -117,7 +130,7 @@ public final class TransientFields {
     boolean isPlain = isFixed || PLAIN_CONTAINERS.contains(type);
     List<@Nullable Object> parts = new ArrayList<>();
     return switch (value) {
-      case Record _ -> isImmutable(value) ? value : NO_COPY;
+      case Object _ when isImmutable(value) -> value;
       case Optional<?> held ->
           copyAll(held.stream().toList(), parts) ? parts.stream().findFirst() : NO_COPY;
       case List<?> all when isPlain && copyAll(all, parts) ->
@@ -159,15 +172,30 @@ public final class TransientFields {
     return true;
   }
 
-  private boolean isImmutable(Object record) throws IllegalAccessException {
-    List<Field> fields = FIELDS.get(record.getClass());
-    for (Field each : fields) {
-      Object part = each.get(record);
-      if (copyOf(part) != part) {
+  private boolean isImmutable(Object value) throws IllegalAccessException {
+    return switch (value) {
+      case Record _ -> {
+        List<@Nullable Object> parts = new ArrayList<>();
+        for (Field each : FIELDS.get(value.getClass())) {
+          parts.add(each.get(value));
+        }
+        yield parts.size() == value.getClass().getRecordComponents().length && areShared(parts);
+      }
+      case Optional<?> held -> areShared(held.stream().toList());
+      case Collection<?> all -> Values.isFixed(all) && areShared(all);
+      case Map<?, ?> all ->
+          Values.isFixed(all) && areShared(all.keySet()) && areShared(all.values());
+      default -> false;
+    };
+  }
+
+  private boolean areShared(Collection<?> parts) throws IllegalAccessException {
+    for (Object each : parts) {
+      if (copyOf(each) != each) {
         return false;
       }
     }
-    return fields.size() == record.getClass().getRecordComponents().length;
+    return true;
   }
 
   private void pair(@Nullable Object original, @Nullable Object copy)
@@ -217,13 +245,17 @@ public final class TransientFields {
   }
 
   private void pairFields(Object original, Object copy) throws IllegalAccessException {
+    List<Missing> missing = new ArrayList<>(0);
     for (Field field : FIELDS.get(original.getClass())) {
       Object value = field.get(original);
       if (!Modifier.isTransient(field.getModifiers())) {
         pair(value, field.get(copy));
       } else if (value != field.get(copy)) {
-        missing.add(new Missing(copy, field, value));
+        missing.add(new Missing(field, value));
       }
+    }
+    if (!missing.isEmpty()) {
+      incomplete.add(new Incomplete(copy, missing));
     }
   }
 }
