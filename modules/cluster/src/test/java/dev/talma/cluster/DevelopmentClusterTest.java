@@ -45,6 +45,10 @@ class DevelopmentClusterTest {
   void actorsMoveWithTheirStateWhenNodeJoinsOrLeaves() {
     try (var cluster = DevelopmentCluster.start(2, Counters.COUNTER)) {
       for (int i = 0; i < 50; i++) {
+        // An actor that has not started yet would start on the third node, and not move there.
+        assertEquals(0, cluster.actor(Counters.COUNTER, "c" + i).ask(new Counter.Get()));
+      }
+      for (int i = 0; i < 50; i++) {
         cluster.actor(Counters.COUNTER, "c" + i).send(new Counter.Increment(i));
       }
       Cluster third = cluster.add();

@@ -51,7 +51,13 @@ class PathsTest {
   @Test
   @Tag("gate")
   void eachCaseAgreesAcrossMoves() {
-    check(MOVED, MOVED_DURABLE);
+    check(MOVED);
+  }
+
+  @Test
+  @Tag("gate")
+  void eachCaseAgreesAcrossMovesOfADurableActor() {
+    check(MOVED_DURABLE);
   }
 
   private static void check(ActorPlace... places) {

@@ -9,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
 import dev.talma.store.MemoryStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CycleOfCausesTest {
@@ -25,6 +26,7 @@ class CycleOfCausesTest {
   }
 
   @Test
+  @Tag("DU-25")
   void sendFailsIfAConverterThrowsACycleOfCauses() {
     Converters.register(Label.class, String.class, CycleOfCausesTest::write, _ -> new Label());
     ActorType<Print> printers =

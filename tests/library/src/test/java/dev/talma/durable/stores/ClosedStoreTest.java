@@ -59,6 +59,7 @@ class ClosedStoreTest {
   }
 
   @Test
+  @Tag("DU-21")
   void secondSystemNeedsANewStore() {
     Store store = Stores.sqlite(folder.resolve("shop.db"));
     assertEquals(1, countInANewSystem(store));
@@ -67,6 +68,7 @@ class ClosedStoreTest {
   }
 
   @Test
+  @Tag("DU-21")
   void systemWithoutADurableTypeIgnoresAClosedStore() {
     Store store = Stores.sqlite(folder.resolve("shop.db"));
     store.close();
@@ -76,6 +78,7 @@ class ClosedStoreTest {
   }
 
   @Test
+  @Tag("DU-21")
   void storeInMemoryServesOneSystemAfterTheOther() {
     var store = new MemoryStore();
     assertEquals(1, countInANewSystem(store));
@@ -83,6 +86,7 @@ class ClosedStoreTest {
   }
 
   @Test
+  @Tag("DU-21")
   void wrapperThatKeepsItsStoreOpenServesOneSystemAfterTheOther() {
     try (Store store = Stores.sqlite(folder.resolve("shop.db"))) {
       var wrapper =
@@ -98,6 +102,7 @@ class ClosedStoreTest {
   }
 
   @Test
+  @Tag("DU-21")
   @Tag("gate")
   void joinAfterAFailedJoinNeedsANewStore() throws IOException, SQLException {
     DataSource database = TestPostgres.newDatabase("");
