@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Runs a case as a `GenStateMachine` with one state. Each signal becomes the word "signal".
+/// The machine has enter events if its case handles the word "enter".
 final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
   enum Phase {
     ONLY
@@ -31,6 +32,11 @@ final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
 
   CaseMachine(PathCell cell) {
     this.cell = cell;
+  }
+
+  @Override
+  protected boolean stateEnter() {
+    return cell.pathCase.words.containsKey("enter");
   }
 
   @Override
@@ -70,8 +76,8 @@ final class CaseMachine extends GenStateMachine<Word, CaseMachine.Phase, Bag> {
       case Event.Timeout<Word> timeout -> Word.tell((String) timeout.name());
       case Event.EventTimeout<Word> _ -> Word.tell("idle");
       case Event.Signal<Word> _ -> Word.tell("signal");
-      case Event.TaskEnd<Word> _, Event.Enter<Word> _ ->
-          throw new IllegalStateException("No case causes " + event);
+      case Event.Enter<Word> _ -> Word.tell("enter");
+      case Event.TaskEnd<Word> _ -> throw new IllegalStateException("No case causes " + event);
     };
   }
 

@@ -55,6 +55,7 @@ final class PathCase {
   Code cleanUp = _ -> {};
   Supervision supervision = Supervision.resume();
   boolean hasStoredData;
+  boolean alwaysRuns;
   Predicate<ExecutionPath> mayRefuse = _ -> false;
   boolean mayBeReported;
   String observation = "";
@@ -110,6 +111,12 @@ final class PathCase {
   /// Gives the type of the actor [#ROWS], [#PAIRS], events and a journal.
   PathCase withStoredData() {
     hasStoredData = true;
+    return only(ExecutionPath::isDurable);
+  }
+
+  /// Lets the first actor run without a message.
+  PathCase alwaysRunning() {
+    alwaysRuns = true;
     return only(ExecutionPath::isDurable);
   }
 

@@ -115,8 +115,12 @@ final class PathSystems implements AutoCloseable {
 
   /// A type costs more than many actors, so cells share their types. But a failed trial, a report and the
   /// check for a shared initial state concern a whole type, so a cell that expects them gets its own.
+  /// So does a cell whose type names its actor.
   private static String typeNameOf(PathCell cell) {
     ExecutionPath path = cell.path;
+    if (cell.pathCase.alwaysRuns) {
+      return cell.id;
+    }
     if (cell.pathCase.mayRefuse.test(path)
         && (cell.pathCase.mayBeReported
             || path.is(ActorPlace.TRIAL)
@@ -144,6 +148,9 @@ final class PathSystems implements AutoCloseable {
               .withRows(PathCase.PAIRS)
               .withEvents(Word.Tell.class)
               .withJournal();
+    }
+    if (cell.pathCase.alwaysRuns) {
+      type = type.withAlwaysRunning(cell.nameOf(PathCell.FIRST));
     }
     if (path.is(ActorPlace.PASSIVATED)) {
       type = type.withIdleTimeout(IDLE_TIMEOUT);

@@ -32,6 +32,27 @@ final class TimerCases {
             .sees("ok [] [free]")
             .but(NOT_STORED, "ok [] []")
             .but(STORED_TIMEOUT, "ok [] [free]"),
+        new PathCase("an enter event sets one deadline")
+            .only(path -> path.is(MACHINE) && path.isDurable())
+            .on("enter", actor -> actor.setDeadline("letter", SOON))
+            .client(client -> client.ask("a").waitAMinute().ask("b").waitAMinute().read())
+            .sees("ok ok [a, letter, b]"),
+        new PathCase("an enter event sets two deadlines")
+            .only(path -> path.is(MACHINE) && path.isDurable())
+            .on(
+                "enter",
+                actor -> {
+                  actor.setDeadline("letter", SOON);
+                  actor.setDeadline("free", LATER);
+                })
+            .client(client -> client.ask("a").waitAMinute().ask("b").waitAMinute().read())
+            .sees("ok ok [a, letter, b, free]"),
+        new PathCase("an actor that always runs gets the idle timeout of its start")
+            .only(ExecutionPath::isOtp)
+            .alwaysRunning()
+            .start(actor -> actor.idleTimeout = SOON)
+            .client(client -> client.act(_ -> {}).waitAMinute().read())
+            .sees("[idle]"),
         new PathCase("an overdue deadline comes at once")
             .on("hold", actor -> actor.setDeadline("free", SOON.negated()))
             .client(client -> client.ask("hold").waitAMinute().read())
