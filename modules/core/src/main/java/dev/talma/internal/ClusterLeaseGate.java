@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// lease whenever it sends a message, a request or a reply. If the lease has ended, the actor
 /// waits. If the node gets its lease back, the actor continues. If the other nodes have removed the
 /// node, the actor is killed.
+///
+/// The replies of an actor with a [HandoffStateCheck] also wait for that check.
 public final class ClusterLeaseGate implements EffectGate {
   private static final long PAUSE_NANOS = 5_000_000;
 
@@ -44,11 +46,13 @@ public final class ClusterLeaseGate implements EffectGate {
       Object message,
       boolean isSystem) {
     await(self);
+    HandoffStateCheck.beforeSend(self, target);
     target.deliver(Envelope.sent(target, message, sender, self, isSystem));
   }
 
   @Override
   public boolean trySend(ActorCell<?> self, AbstractActorRef<?> target, Object message) {
+    HandoffStateCheck.beforeSend(self, target);
     return isOpen(self) && target.offer(Envelope.sent(target, message, self, self, false));
   }
 
@@ -58,11 +62,15 @@ public final class ClusterLeaseGate implements EffectGate {
     if (!isAdmitted) {
       await(self);
     }
+    HandoffStateCheck.beforeSend(self, target);
     target.deliver(request);
   }
 
   @Override
   public boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask) {
+    if (ask != null) {
+      HandoffStateCheck.beforeWait(self);
+    }
     while (!isOpen(self)) {
       if (Thread.currentThread().isInterrupted() || (ask != null && ask.nanosLeft() <= 0)) {
         return false;
@@ -76,11 +84,16 @@ public final class ClusterLeaseGate implements EffectGate {
   @Override
   public void reply(ActorCell<?> self, PendingAsk ask, Object value) {
     await(self);
-    ask.answer(value);
+    if (!HandoffStateCheck.holds(self, ask, value)) {
+      ask.answer(value);
+    }
   }
 
   @Override
   public void replyLater(ActorCell<?> self, PendingAsk ask, Object value) {
+    if (HandoffStateCheck.holds(self, ask, value)) {
+      return;
+    }
     if (node.hasLease() && !self.isKilled()) {
       ask.answer(value);
     } else {

@@ -42,8 +42,18 @@ sealed interface Bag {
 
   record Mutable(List<String> items) implements Bag {}
 
+  class Payment {
+    public String holder = "Ada";
+  }
+
+  /// Jackson would read it as a plain [Payment].
+  final class Card extends Payment {
+    public String lastDigits = "4242";
+  }
+
   final class Bean implements Bag {
     public List<String> items = new ArrayList<>();
+    public Payment payment;
     transient boolean isBlocked;
 
     @Override

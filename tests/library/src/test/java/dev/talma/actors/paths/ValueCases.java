@@ -2,24 +2,38 @@ package dev.talma.actors.paths;
 
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
 import static dev.talma.actors.paths.ActorPlace.NAMED;
+import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorPlace.SPAWNED;
 import static dev.talma.actors.paths.IntendedDifference.SERIALIZED_REPLY;
 import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
 import static dev.talma.actors.paths.PathCase.PAIRS;
 
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.RequestFailedException;
 import dev.talma.actors.paths.PathCase.Pair;
+import dev.talma.otp.Agent;
+import dev.talma.otp.Task;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The cases about shared and mutable values, and about nulls.
 final class ValueCases {
+  /// More elements than the check of a shared initial state reads for one message.
+  private static final Bag TABLE = new Bag.Mutable(new ArrayList<>(Collections.nCopies(2000, "x")));
+
   private ValueCases() {}
 
   static List<PathCase> all() {
-    return Stream.of(sharedValues(), hiddenValues(), rows(), nulls())
+    return Stream.of(sharedValues(), copies(), hiddenValues(), unwritableStates(), rows(), nulls())
         .flatMap(List::stream)
         .toList();
   }
@@ -90,6 +104,12 @@ final class ValueCases {
                 }))
             .client(client -> client.ask("flush"))
             .sees("[yes] peer:batch[a]"),
+        new PathCase("a buffer is the reply, and is cleared")
+            .withEachKind()
+            .only(path -> path.isDurable() || path.isInCluster())
+            .on("flush", withBuffer((actor, buffer) -> actor.ctx.reply(actor.request(), buffer)))
+            .client(client -> client.ask("flush"))
+            .sees("[a]"),
         new PathCase("odd strings come back")
             .on(
                 "check",
@@ -111,6 +131,99 @@ final class ValueCases {
       handOver.accept(actor, buffer);
       buffer.cleared();
     };
+  }
+
+  /// A graph in which each level has the next level twice.
+  private record Level(Bag bag, List<Level> below) {}
+
+  private static List<PathCase> copies() {
+    return List.of(
+        new PathCase("a graph with shared parts is sent")
+            .withEachKind()
+            .on(
+                "send",
+                actor -> {
+                  var graph = new Level(actor.cell.bag("leaf"), List.of());
+                  for (int i = 0; i < 72; i++) {
+                    graph = new Level(actor.cell.bag(), List.of(graph, graph));
+                  }
+                  reporter(actor, ValueCases::lowestBag).send(graph);
+                })
+            .client(client -> client.ask("send"))
+            .sees("ok peer:got[leaf]"),
+        new PathCase("one value is sent to two actors")
+            .withEachKind()
+            .on(
+                "send",
+                actor -> {
+                  var first = new AtomicReference<Level>();
+                  Function<Level, Bag> comparing =
+                      got ->
+                          first.compareAndSet(null, got) || first.get() == got
+                              ? Bag.of("shared")
+                              : Bag.of("apart");
+                  var one = reporter(actor, comparing);
+                  var other = reporter(actor, comparing);
+                  var value = new Level(actor.cell.bag("a"), List.of());
+                  one.send(value);
+                  other.send(value);
+                })
+            .client(client -> client.ask("send"))
+            .sees("ok peer:got[shared] peer:got[shared]"),
+        new PathCase("two names begin with one large table")
+            .only(path -> path.is(NAMED, DURABLE) && !path.savesItself())
+            .start(actor -> actor.state = TABLE)
+            .on("size", actor -> actor.reply(actor.state.items().size()))
+            .client(
+                client -> client.ask("size").see(cell -> cell.ask(PathCell.TWIN, Word.ask("size"))))
+            .sees("[2000] [2000]"));
+  }
+
+  private static Bag lowestBag(Level level) {
+    return level.below.isEmpty() ? level.bag : lowestBag(level.below.getLast());
+  }
+
+  /// {@return an actor in memory beside the actor of a case, which shows the client what it has got}
+  private static ActorRef<Level> reporter(Invocation actor, Function<Level, Bag> shown) {
+    PathCell cell = actor.cell;
+    return actor
+        .ctx
+        .system()
+        .spawn(
+            Actor.<Level>handler(
+                () -> (level, _) -> cell.hear(new Word.Tell("got", shown.apply(level)))));
+  }
+
+  private static List<PathCase> unwritableStates() {
+    return List.of(
+        choosing("a state gets a value of its declared class", Bag.Payment::new)
+            .client(ClientScript::read)
+            .sees("ok ok [a, pay]"),
+        choosing("a state gets a value of a subclass", Bag.Card::new)
+            .only(path -> path.isDurable() || !path.savesItself())
+            .client(ClientScript::read)
+            .sees("ok ok [a, pay]")
+            .orRefused(path -> path.isDurable() || path.canMove()),
+        choosing("a state gets a value of a subclass, and a deadline is cancelled", Bag.Card::new)
+            .only(path -> !path.savesItself() && !path.is(RESTARTED))
+            .on("a", actor -> actor.setDeadline("free", PathCase.SOON))
+            .client(client -> client.waitAMinute().read())
+            .sees("ok ok [pay]")
+            .orRefused(path -> path.isDurable() || path.canMove()));
+  }
+
+  private static PathCase choosing(String name, Supplier<Bag.Payment> payment) {
+    return new PathCase(name)
+        .withEachKind()
+        .only(path -> path.is(ValueKind.BEAN))
+        .on(
+            "pay",
+            actor -> {
+              ((Bag.Bean) actor.state).payment = payment.get();
+              actor.add("pay");
+              actor.cancelDeadline("free");
+            })
+        .client(client -> client.ask("a").ask("pay"));
   }
 
   private static List<PathCase> hiddenValues() {
@@ -219,6 +332,17 @@ final class ValueCases {
                 })
             .client(client -> client.ask("get").read())
             .sees("[a, null] [x]"),
+        new PathCase("a task and an agent return null")
+            .on(
+                "work",
+                actor -> {
+                  ActorSystem system = actor.ctx.system();
+                  actor.add(Task.async(actor.realContext, () -> null).join());
+                  actor.add(Task.parallelMap(system, List.of(1), 1, _ -> null).getFirst());
+                  actor.add(Agent.start(system, () -> 0).get(_ -> null));
+                })
+            .client(client -> client.ask("work").read())
+            .sees("ok [null, null, null]"),
         new PathCase("a reply is null")
             .on(
                 "get",
