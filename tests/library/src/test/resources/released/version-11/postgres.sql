@@ -1136,18 +1136,18 @@ INSERT INTO public.seen VALUES ('p2 depot');
 -- Data for Name: talma_action; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_action VALUES ('trip', 'called-off', '1799551113888613-2d4beb08-97be-451b-97cf-a68075596185', 'e123a587-b1ea-453f-bf3e-91e93121bea4', '2026-01-01 00:00:00+00', 'night shift', 'cancel', 'cancel the workflow trip:called-off', 'ticket 815', 'WAITING: the wait for the message "Go"', '', 'DONE', '', 'trip', 'called-off', '2026-04-01 00:00:00+00');
-INSERT INTO public.talma_action VALUES ('inspection', 'job', '1799551126754672-1f3b059b-a1a0-4f1c-93ef-eab11734c970', '', '2026-01-01 00:00:00+00', 'ada', 'pause-job', 'pause the job inspection', '', 'active', '', 'DONE', '', 'inspection', 'job', '2026-04-01 00:00:00+00');
+INSERT INTO public.talma_action VALUES ('trip', 'called-off', '1799559699664665-3f0743c7-f744-4285-aab4-f12f90339b31', 'db97041e-2a19-48a3-88d2-e28cc01614fd', '2026-01-01 00:00:00+00', 'night shift', 'cancel', 'cancel the workflow trip:called-off', 'ticket 815', 'WAITING: the wait for the message "Go"', '', 'DONE', '', 'trip', 'called-off', '2026-04-01 00:00:00+00');
+INSERT INTO public.talma_action VALUES ('inspection', 'job', '1799559721005062-c957bf0d-e1ed-442c-a353-bba9176a2bec', '', '2026-01-01 00:00:00+00', 'ada', 'pause-job', 'pause the job inspection', '', 'active', '', 'DONE', '', 'inspection', 'job', '2026-04-01 00:00:00+00');
 
 
 --
 -- Data for Name: talma_batch; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (1, 'parcel', 1, '2025-12-31 23:00:00.009243+00', 1);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (2, 'parcel', 1, '2025-12-31 23:00:00.006225+00', 2);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (3, 'parcel', 1, '2026-01-01 00:00:00.008837+00', NULL);
-INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (4, 'parcel', 1, '2026-01-01 00:00:00.00764+00', NULL);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (1, 'parcel', 1, '2025-12-31 23:00:00.000185+00', 1);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (2, 'parcel', 1, '2025-12-31 23:00:00.004595+00', 2);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (3, 'parcel', 1, '2026-01-01 00:00:00.007958+00', NULL);
+INSERT INTO public.talma_batch OVERRIDING SYSTEM VALUE VALUES (4, 'parcel', 1, '2026-01-01 00:00:00.007943+00', NULL);
 
 
 --
@@ -1194,7 +1194,7 @@ INSERT INTO public.talma_entry VALUES ('hotel', 'open', 1, 'INPUT java.lang.Stri
 INSERT INTO public.talma_entry VALUES ('hotel', 'open', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'open', 3, 'START - hotel:open', 'true', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('hotel', 'open', 3, 'STEP java.lang.String book', '"room in Oslo"', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('trip', 'open', 4, 'ENDED java.lang.String 4622a14f-0296-40c8-9dbc-77c20b0a79d3 hotel:open', '"room in Oslo"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('trip', 'open', 4, 'ENDED java.lang.String fe1eece1-8940-42a1-b520-940e17e4ebc7 hotel:open', '"room in Oslo"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'open', 5, 'JOIN - hotel:open', '0', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 1, 'INPUT java.lang.String input', '"Rome"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1202,7 +1202,7 @@ INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 1, 'INPUT java.lan
 INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 3, 'START - hotel:called-off', 'true', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('hotel', 'called-off', 3, 'STEP java.lang.String book', '"room in Rome"', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 4, 'ENDED java.lang.String e123a587-b1ea-453f-bf3e-91e93121bea4 hotel:called-off', '"room in Rome"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 4, 'ENDED java.lang.String db97041e-2a19-48a3-88d2-e28cc01614fd hotel:called-off', '"room in Rome"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 5, 'JOIN - hotel:called-off', '0', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 6, 'RECEIVE !cancelled Go', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('trip', 'called-off', 7, 'THROW !failed CANCELLED', '{"exception":"dev.talma.workflow.WorkflowCancelledException","message":"Cancelled at the wait for the message \"Go\"","trace":"dev.talma.workflow.WorkflowCancelledException: Cancelled at the wait for the message \"Go\"\n\tat dev.talma.workflow.PackageAccess.cancelled(PackageAccess.java:40)\n\tat java.base/java.util.Optional.map(Optional.java:260)\n\tat dev.talma.workflow.internal.run.CancellationScope.cancellation(CancellationScope.java:97)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:85)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:61)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', 'UNDO hotel:called-off');
@@ -1277,7 +1277,7 @@ INSERT INTO public.talma_entry VALUES ('label', '2', 1, 'INPUT java.lang.String 
 INSERT INTO public.talma_entry VALUES ('label', '2', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('label', 'reprint', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('label', 'reprint', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('label', 'reprint', 3, 'STEP java.lang.String print', '"29b8bfff-5c88-3720-a57d-1d7bf996268b"', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('label', 'reprint', 3, 'STEP java.lang.String print', '"331e4847-ae0c-32d3-ba70-bdc80729419d"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('claim', 'calls', 1, 'INPUT java.lang.String input', '"calls"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('claim', 'calls', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('claim', 'calls', 3, 'ENDED !threw askOnce insurer:north f96e1b5a-3b35-38c2-8840-d1df4baf7fe3', '{"type":"dev.talma.TargetStoppedException","message":"wallets:/insurer:north crashed before it replied to dev.talma.upgrade.Claims$Review: java.lang.IllegalStateException: no files","fields":{},"cause":{"type":"java.lang.IllegalStateException","message":"no files","fields":{},"cause":null}}', '1767225600000 0 1', NULL);
@@ -1317,34 +1317,23 @@ INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 3, 'ENDED !pivot
 INSERT INTO public.talma_entry VALUES ('shipment', 'only parcel', 1, 'INPUT java.lang.String input', '"parcel"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'only parcel', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 4, 'START - shipment:only parcel', 'false', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 5, 'ENDED java.lang.String 211499e4-f374-4937-8dd8-ea55f73565be shipment:only parcel', '"shipped"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 5, 'ENDED java.lang.String 9362dd1a-7c69-428e-a8d2-b7a6bc596a42 shipment:only parcel', '"shipped"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 6, 'JOIN - shipment:only parcel', '0', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'asleep', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'asleep', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'receiving', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL_AND_NOTE"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'receiving', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'receiving', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'receiving', 4, 'MESSAGE dev.talma.upgrade.Jobs$Note Note note 1', '{"text":"an early note"}', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'retrying', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'retrying', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'retrying', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP part');
-INSERT INTO public.talma_entry VALUES ('job', 'retrying', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767225600000 0 1', 'STEP part');
-INSERT INTO public.talma_entry VALUES ('job', 'booked', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BOOK"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'first run', 7, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 1, 'INPUT java.lang.String input', '"parent"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 1, 'INPUT java.lang.String input', '"unread"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid payment', '{"cents":80}', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 3, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'third run', 1, 'INPUT java.lang.String input', '"parent"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'third run', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 1, 'INPUT java.lang.String input', '"wait"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'exchange', 1, 'INPUT java.lang.String input', '"exchange"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'exchange', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid 8bdef0cf-e498-3c67-a7a2-fc593c9b0448', '{"cents":1}', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 4, 'STEP - address', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'signalled', 3, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid ffd7d329-c7af-317f-9046-8f8c852f6923', '{"cents":1}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'second run', 3, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no invoice","trace":"dev.talma.workflow.WorkflowFailedException: no invoice\n\tat dev.talma.upgrade.Shipments.sendParcel(Shipments.java:183)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:128)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 1, 'INPUT java.lang.String input', '"unread"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 3, 'STEP - address', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 4, 'MESSAGE dev.talma.upgrade.Shipments$Paid Paid payment', '{"cents":80}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 5, 'MESSAGE dev.talma.upgrade.Shipments$Go Go go', '{}', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'unread', 6, 'RECEIVE - Go', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('shipment', 'legacy', 2, 'MESSAGE dev.talma.upgrade.Shipments$Go Go 1', '{}', '1767225600000 0 0', NULL);
@@ -1361,15 +1350,27 @@ INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 8, 'ADD_UNDO - c
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 9, 'STEP - car', 'null', '1767222000000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 10, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no visa","trace":"dev.talma.workflow.WorkflowFailedException: no visa\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:158)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false}', '1767222000000 0 0', 'UNDO car');
 INSERT INTO public.talma_entry VALUES ('closed-job', 'undoing', 11, 'UNDO - car', 'null', '1767222000000 0 1', 'UNDO hotel');
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767222002859 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767222002859 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767222002859 0 1', 'STEP part');
-INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767222002859 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767222003064 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767222003064 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767222003064 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('closed-job', 'closed', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767222003064 0 1', 'STEP part');
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP last');
 INSERT INTO public.talma_entry VALUES ('job', 'ended', 4, 'STEP dev.talma.upgrade.Jobs$Receipt last', '{"step":"last","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'asleep', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"SLEEP"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'asleep', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'asleep', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'receiving', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL_AND_NOTE"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'receiving', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 4, 'START - job:late-parent/child', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'receiving', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'receiving', 4, 'MESSAGE dev.talma.upgrade.Jobs$Note Note note 1', '{"text":"an early note"}', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'retrying', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'retrying', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'retrying', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('job', 'retrying', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767225600000 0 1', 'STEP part');
+INSERT INTO public.talma_entry VALUES ('job', 'booked', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BOOK"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'booked', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'booked', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'booked', 4, 'ADD_UNDO - flight', 'null', '1767225600000 0 0', 'STEP flight');
@@ -1389,17 +1390,16 @@ INSERT INTO public.talma_entry VALUES ('job', 'parent', 2, 'MESSAGE !strict Work
 INSERT INTO public.talma_entry VALUES ('job', 'parent', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'START job:parent/child');
 INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'parent', 4, 'START - job:parent/child', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"LATE_PARENT"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'START job:late-parent/child');
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 4, 'START - job:late-parent/child', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP last');
 INSERT INTO public.talma_entry VALUES ('job', 'late-parent/child', 4, 'STEP dev.talma.upgrade.Jobs$Receipt last', '{"step":"last","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 5, 'ENDED java.util.List<java.lang.String> 6e94522c-7c7c-41fa-8f35-3fc86b5c54b0 job:late-parent/child', '["first by old","last by old"]', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'late-parent', 5, 'ENDED java.util.List<java.lang.String> c2dcc0bb-52d7-4300-9dae-dfdcfe5a6658 job:late-parent/child', '["first by old","last by old"]', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ordered', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"APPROVAL"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ordered', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'ordered', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
@@ -1408,11 +1408,6 @@ INSERT INTO public.talma_entry VALUES ('job', 'changed', 2, 'MESSAGE !strict Wor
 INSERT INTO public.talma_entry VALUES ('job', 'changed', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'changed', 4, 'CHANGED - check', 'null', '1767225600000 0 0', 'STEP check');
 INSERT INTO public.talma_entry VALUES ('job', 'changed', 5, 'STEP dev.talma.upgrade.Jobs$Receipt check', '{"step":"check","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'stuck', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BUG"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'stuck', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'stuck', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'crashed', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'crashed', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1420,7 +1415,6 @@ INSERT INTO public.talma_entry VALUES ('job', 'crashed', 3, 'STEP dev.talma.upgr
 INSERT INTO public.talma_entry VALUES ('job', 'crashed', 4, 'STEP dev.talma.upgrade.Jobs$Receipt part', '{"step":"part-1","by":"old"}', '1767225600000 0 1', 'STEP part');
 INSERT INTO public.talma_entry VALUES ('job', 'paying', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('job', 'paying', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('job', 'paying', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'ASK pay');
 INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"WORK"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'STEP part');
@@ -1428,10 +1422,18 @@ INSERT INTO public.talma_entry VALUES ('limited-job', 'admitted', 4, 'STEP dev.t
 INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"NOTHING"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-job', 'queued', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PARALLEL"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'parallel', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"CHANGE"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'unchanged', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'stuck', 1, 'INPUT dev.talma.upgrade.Jobs$Plan input', '"BUG"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'stuck', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('job', 'paying', 3, 'STEP dev.talma.upgrade.Jobs$Receipt first', '{"step":"first","by":"old"}', '1767225600000 0 1', 'ASK pay');
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 3, 'ASYNC - stock', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 4, 'ASYNC - risk', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 5, 'ASYNC - tax', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'declined', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
+INSERT INTO public.talma_entry VALUES ('order', 'declined', 6, 'UNDO - charge', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'parallel', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'parallel', 6, 'ENDED java.lang.String step 1 stock', '"stock by old"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'offered', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"OFFER"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'offered', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1440,8 +1442,8 @@ INSERT INTO public.talma_entry VALUES ('order', 'family', 1, 'INPUT dev.talma.up
 INSERT INTO public.talma_entry VALUES ('order', 'family', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'family/child', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'family/child', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'family/child', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'family', 3, 'START - order:family/child', 'true', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('order', 'family/child', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'family/child', 4, 'STEP java.lang.String ship', '"ship by old"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'helpless', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'helpless', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
@@ -1451,10 +1453,8 @@ INSERT INTO public.talma_entry VALUES ('order', 'origin', 2, 'MESSAGE !strict Wo
 INSERT INTO public.talma_entry VALUES ('order', 'origin', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('order', 'declined', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 4, 'STEP !failed ship', '{"exception":"dev.talma.workflow.WorkflowFailedException","message":"no such address","trace":"dev.talma.workflow.WorkflowFailedException: no such address\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:43)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":true}', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'declined', 5, 'THROW !failed FAILED', '{"exception":"dev.talma.workflow.StepFailedException","message":"The step \"ship\" has failed: no such address","trace":"dev.talma.workflow.StepFailedException: The step \"ship\" has failed: no such address\n\tat dev.talma.workflow.PackageAccess.failed(PackageAccess.java:35)\n\tat dev.talma.workflow.internal.run.CallRecorder.successful(CallRecorder.java:280)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:262)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)","isFinal":false}', '1767225600000 0 0', 'UNDO charge');
-INSERT INTO public.talma_entry VALUES ('order', 'declined', 6, 'UNDO - charge', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'fork', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
@@ -1474,37 +1474,37 @@ INSERT INTO public.talma_entry VALUES ('order', 'holder', 1, 'INPUT dev.talma.up
 INSERT INTO public.talma_entry VALUES ('order', 'holder', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-b', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-b', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-b"},"id":"5bf02a44-1038-3331-9d74-4b761a485c55","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-b"},"id":"b6e9a450-eabc-3ab5-8eed-03172e9bd293","key":-6232971331865394562,"priority":0}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-a', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'waiter-a', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 2, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-a"},"id":"2f7799d6-6318-3f65-93f4-b1504680f75c","key":-6232971331865394562,"priority":0}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 2, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"order","name":"waiter-a"},"id":"25671cc6-7db7-3c5d-adbb-693a9d7817ef","key":-6232971331865394562,"priority":0}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'urgent', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"PAY_FIRST"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('order', 'urgent', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('bank', 'limit', 3, 'WAIT 1 -6232971331865394562', '{"workflow":{"type":"order","name":"urgent"},"id":"d3fe14b7-dc0f-3925-a9c1-23b9144b889b","key":-6232971331865394562,"priority":1}', NULL, NULL);
+INSERT INTO public.talma_entry VALUES ('bank', 'limit', 3, 'WAIT 1 -6232971331865394562', '{"workflow":{"type":"order","name":"urgent"},"id":"28223a52-c983-3445-94d2-95363289e493","key":-6232971331865394562,"priority":1}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 3, 'STEP java.lang.String charge', '"charge by old"', '1767225600000 0 1', 'STEP ship');
-INSERT INTO public.talma_entry VALUES ('rental', 'docked', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'docked', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 3, 'STEP !refused card', '{"exception":"dev.talma.workflow.StepRejectedException","message":"declined","trace":"dev.talma.workflow.StepRejectedException: declined\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:111)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225600000 0 1', 'STEP voucher');
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 4, 'STEP java.time.Instant front', '"2026-01-01T01:00:00Z"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 5, 'STEP java.time.Instant rear', '"2026-01-01T02:00:00Z"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 4, 'STEP - voucher', 'null', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'served', 4, 'STEP java.lang.String ship', '"ship by old"', '1767225600000 0 1', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'next', 1, 'INPUT dev.talma.upgrade.Orders$Plan input', '"SHIP"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('limited-order', 'next', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('desk', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"limited-order","name":"next"},"id":"608657d9-825e-498b-b6b9-d2cc41261871","key":-6232971331865394562,"priority":0}', NULL, NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'unused', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'unused', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
-INSERT INTO public.talma_entry VALUES ('rental', 'unused', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'docked', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'docked', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'docked', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 3, 'STEP !refused card', '{"exception":"dev.talma.workflow.StepRejectedException","message":"declined","trace":"dev.talma.workflow.StepRejectedException: declined\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:111)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":true}', '1767225600000 0 1', 'STEP voucher');
+INSERT INTO public.talma_entry VALUES ('rental', 'unused', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('desk', 'limit', 1, 'WAIT 0 -6232971331865394562', '{"workflow":{"type":"limited-order","name":"next"},"id":"1c4f793a-c08d-44d7-98c7-10a672a55c4a","key":-6232971331865394562,"priority":0}', NULL, NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'offline', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'offline', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 1, 'INPUT java.lang.String input', '"ada"', '1767225600000 0 0', NULL);
 INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'unused', 1, 'INPUT java.lang.String input', '"bob"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'unused', 2, 'MESSAGE !strict WorkflowType.strict() ', 'null', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'overdrawn', 4, 'STEP - voucher', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 3, 'STEP - card', 'null', '1767225600000 0 1', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 4, 'STEP java.time.Instant front', '"2026-01-01T01:00:00Z"', '1767225600000 0 0', NULL);
+INSERT INTO public.talma_entry VALUES ('rental', 'tandem', 5, 'STEP java.time.Instant rear', '"2026-01-01T02:00:00Z"', '1767225600000 0 0', NULL);
 
 
 --
@@ -1521,9 +1521,9 @@ INSERT INTO public.talma_event VALUES ('parcel', 'p3', 1, 4, 1, '2026-01-01 00:0
 -- Data for Name: talma_failure; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_failure VALUES ('ab17c423-4543-3f64-ad3c-a6356a0a81da', 'vault', 'kim', 'vault', 'kim', NULL, 1886966111448006704, '2026-01-01 00:00:00+00', '{"type":"Audit"}', 'BEGUN', 1, 0, '2026-01-01 00:00:00+00', 'The receiver has deferred or forwarded this request, and its answer can no longer come');
-INSERT INTO public.talma_failure VALUES ('44994598-e956-33d4-a25b-aa31164393f2', 'shipment', 'unread', 'shipment', 'unread', NULL, 1886966117337759218, '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"payment","messageClass":"Paid","message":{"type":"dev.talma.upgrade.Shipments$Paid","json":" {\"cents\":80}"},"sent":null,"isFromActor":true,"isUnread":true,"caller":null}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'The workflow shipment:unread has ended after it had confirmed the message "payment". The function has not read this signal, and a retry can deliver it only to a fork. Pass it to another workflow or handle it by hand, and then discard it. If such signals may be lost, name their class in withExpendableMessages');
-INSERT INTO public.talma_failure VALUES ('126815c8-1a52-39eb-ac04-47a1ce16de85', 'parcel', 'p1', 'parcel', 'told', NULL, 1886966120030520006, '2026-01-01 00:00:00+00', '{"type":"Note","text":"fragile"}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'java.lang.IllegalStateException: refused fragile
+INSERT INTO public.talma_failure VALUES ('92123f7a-cfe6-3b85-aff1-7c4a92da79ea', 'vault', 'kim', 'vault', 'kim', NULL, 1886975118171606778, '2026-01-01 00:00:00+00', '{"type":"Audit"}', 'BEGUN', 1, 0, '2026-01-01 00:00:00+00', 'The receiver has deferred or forwarded this request, and its answer can no longer come');
+INSERT INTO public.talma_failure VALUES ('3dda1b90-0295-3d02-9303-fc700497e031', 'shipment', 'unread', 'shipment', 'unread', NULL, 1886975127618630786, '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"payment","messageClass":"Paid","message":{"type":"dev.talma.upgrade.Shipments$Paid","json":" {\"cents\":80}"},"sent":null,"isFromActor":true,"isUnread":true,"caller":null}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'The workflow shipment:unread has ended after it had confirmed the message "payment". The function has not read this signal, and a retry can deliver it only to a fork. Pass it to another workflow or handle it by hand, and then discard it. If such signals may be lost, name their class in withExpendableMessages');
+INSERT INTO public.talma_failure VALUES ('ef2493ef-4c8b-33b7-8da8-d11e554d144b', 'parcel', 'p1', 'parcel', 'told', NULL, 1886975131966626468, '2026-01-01 00:00:00+00', '{"type":"Note","text":"fragile"}', 'PARKED', 1, 0, '2026-01-01 00:00:00+00', 'java.lang.IllegalStateException: refused fragile
 Stack trace: java.lang.IllegalStateException
 	at dev.talma.upgrade.Parcels.handle(Parcels.java:109)
 	at dev.talma.StatefulHandler.handle(StatefulHandler.java:42)
@@ -1547,7 +1547,7 @@ Stack trace: java.lang.IllegalStateException
 	at dev.talma.internal.dispatch.Worker.work(Worker.java:178)
 	at dev.talma.internal.dispatch.Worker.run(Worker.java:126)
 	at java.base/java.lang.VirtualThread.run(VirtualThread.java:460)');
-INSERT INTO public.talma_failure VALUES ('3c230a42-ce81-3db6-b6e0-d285ebfe9d19', 'station', 'north', 'station', 'office', NULL, 1886966122357399326, '2026-01-01 00:00:00+00', '{"type":"Report"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the printer is down
+INSERT INTO public.talma_failure VALUES ('e441ef39-21ef-3eca-860a-c18beefd059b', 'station', 'north', 'station', 'office', NULL, 1886975134040734128, '2026-01-01 00:00:00+00', '{"type":"Report"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the printer is down
 Stack trace: java.io.IOException
 	at dev.talma.upgrade.Rentals.handle(Rentals.java:127)
 	at dev.talma.StatefulHandler.handle(StatefulHandler.java:42)
@@ -1559,7 +1559,7 @@ Stack trace: java.io.IOException
 	at dev.talma.internal.dispatch.Worker.work(Worker.java:178)
 	at dev.talma.internal.dispatch.Worker.run(Worker.java:126)
 	at java.base/java.lang.VirtualThread.run(VirtualThread.java:460)');
-INSERT INTO public.talma_failure VALUES ('6d63af6c-0e49-3a23-b146-58d32105a551', 'basket', 'dan', 'basket', 'ivy', NULL, 1886966122471183098, '2026-01-01 00:00:00+00', '{"type":"Estimate"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the mail server is down
+INSERT INTO public.talma_failure VALUES ('1634d9c5-3c95-3304-9647-80de9470e847', 'basket', 'dan', 'basket', 'ivy', NULL, 1886975134128315302, '2026-01-01 00:00:00+00', '{"type":"Estimate"}', 'FAILING', 1, 0, '2026-01-01 00:00:01+00', 'java.io.IOException: the mail server is down
 Stack trace: java.io.IOException
 	at dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)
 	at dev.talma.upgrade.Shipments.handle(Shipments.java:101)
@@ -1578,11 +1578,11 @@ Stack trace: java.io.IOException
 -- Data for Name: talma_inbox; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (1, 'shelf', 'south', '2027-01-10 03:18:33.042703+00', ' {"type": "Add", "count": 5, "article": "rice"}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (2, 'shelf', 'south', '2027-01-10 03:18:33.073421+00', ' {"type": "Add", "count": 6, "article": "rice"}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (3, 'restock', 'begun', '2027-01-10 03:18:33.142317+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"ada\"}"}}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (4, 'restock', 'waiting', '2027-01-10 03:18:33.188419+00', '{"type" : "Launch", "input" : {"type" : "dev.talma.upgrade.Shelves$Need", "json" : " {\"count\": 7, \"article\": \"tea\"}"}, "starter" : null}');
-INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'waiting', '2027-01-10 03:18:33.214675+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"bob\"}"}}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (1, 'shelf', 'south', '2027-01-10 05:41:38.001549+00', ' {"type": "Add", "count": 5, "article": "rice"}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (2, 'shelf', 'south', '2027-01-10 05:41:38.061403+00', ' {"type": "Add", "count": 6, "article": "rice"}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (3, 'restock', 'begun', '2027-01-10 05:41:38.102827+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"ada\"}"}}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (4, 'restock', 'waiting', '2027-01-10 05:41:38.152338+00', '{"type" : "Launch", "input" : {"type" : "dev.talma.upgrade.Shelves$Need", "json" : " {\"count\": 7, \"article\": \"tea\"}"}, "starter" : null}');
+INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'waiting', '2027-01-10 05:41:38.22237+00', '{"type" : "Deliver", "id" : "yes", "messageClass" : "Approval", "message" : {"type" : "dev.talma.upgrade.Shelves$Approval", "json" : " {\"by\": \"bob\"}"}}');
 
 
 --
@@ -1590,14 +1590,14 @@ INSERT INTO public.talma_inbox OVERRIDING SYSTEM VALUE VALUES (5, 'restock', 'wa
 --
 
 INSERT INTO public.talma_index VALUES ('wishes', 'ada', 'item', 'failed!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!');
-INSERT INTO public.talma_index VALUES ('basket', 'ada', '(life)', 'd5f88702-ae89-47cc-9ff6-97f645f58721');
+INSERT INTO public.talma_index VALUES ('basket', 'ada', '(life)', '3b63b6e1-d681-4892-ae51-c335683ed07a');
 INSERT INTO public.talma_index VALUES ('parcel', 'p2', 'place', 'depot');
 INSERT INTO public.talma_index VALUES ('parcel', 'log', 'place', 'nowhere');
 INSERT INTO public.talma_index VALUES ('parcel', 'p1', 'place', 'van');
 INSERT INTO public.talma_index VALUES ('parcel', 'p3', 'place', 'depot');
 INSERT INTO public.talma_index VALUES ('parcel', 'counted', 'place', 'nowhere');
 INSERT INTO public.talma_index VALUES ('parcel', 'reminded', 'place', 'nowhere');
-INSERT INTO public.talma_index VALUES ('client', 'grace', '(life)', 'ba890afc-4b86-4fca-88e3-daec0fa2cb07');
+INSERT INTO public.talma_index VALUES ('client', 'grace', '(life)', 'b7a01ee9-bbda-406f-9f27-ed7c06a8c428');
 INSERT INTO public.talma_index VALUES ('rental', 'docked', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'docked', 'customer=bob', '2026-01-01T00:00:00.000000Z');
 INSERT INTO public.talma_index VALUES ('rental', 'offline', 'customer', 'ada');
@@ -1608,7 +1608,7 @@ INSERT INTO public.talma_index VALUES ('rental', 'tandem', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'tandem', 'customer=bob', '2026-01-01T00:00:00.000000Z');
 INSERT INTO public.talma_index VALUES ('rental', 'unused', 'customer', 'bob');
 INSERT INTO public.talma_index VALUES ('rental', 'unused', 'customer=bob', '2026-01-01T00:00:00.000000Z');
-INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', '8f28c5d9-fbb6-4fa7-8ea0-3df7d8e62a48');
+INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', '0046ce53-e009-497c-9946-9e1b51ff7aac');
 
 
 --
@@ -1617,11 +1617,11 @@ INSERT INTO public.talma_index VALUES ('basket', 'eve', '(life)', '8f28c5d9-fbb6
 
 INSERT INTO public.talma_indexed VALUES ('wishes', 'ada', 'item', 22, 1);
 INSERT INTO public.talma_indexed VALUES ('parcel', 'p2', 'place', 95, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'log', 'place', 97, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'p1', 'place', 103, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'p3', 'place', 105, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'counted', 'place', 106, NULL);
-INSERT INTO public.talma_indexed VALUES ('parcel', 'reminded', 'place', 109, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'log', 'place', 98, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'p1', 'place', 102, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'p3', 'place', 103, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'counted', 'place', 107, NULL);
+INSERT INTO public.talma_indexed VALUES ('parcel', 'reminded', 'place', 111, NULL);
 INSERT INTO public.talma_indexed VALUES ('rental', 'docked', 'customer', 0, 1767225600000);
 INSERT INTO public.talma_indexed VALUES ('rental', 'offline', 'customer', 0, 1767225600000);
 INSERT INTO public.talma_indexed VALUES ('rental', 'overdrawn', 'customer', 0, 1767225600000);
@@ -1633,14 +1633,14 @@ INSERT INTO public.talma_indexed VALUES ('rental', 'unused', 'customer', 0, 1767
 -- Data for Name: talma_mark; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_mark VALUES ('store', '', '', 813407560561644);
+INSERT INTO public.talma_mark VALUES ('store', '', '', 403653808813091);
 INSERT INTO public.talma_mark VALUES ('calls', 'wallet', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'shelf', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'guest', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'shelf', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'restock', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'hotel', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'payout', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'trip', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'payout', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'hotel', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'invoice', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'export', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'booking', '', 1);
@@ -1653,8 +1653,8 @@ INSERT INTO public.talma_mark VALUES ('calls', 'locker', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'locker-tenant', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'locker-fee', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'vault', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'deposit-bank', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'deposit', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'deposit-bank', '', 1);
 INSERT INTO public.talma_mark VALUES ('erased', '', 'd7af9935-981c-3bb5-af68-5fc87183044b', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'label', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'insurer', '', 1);
@@ -1667,10 +1667,11 @@ INSERT INTO public.talma_mark VALUES ('calls', 'purse-renamed', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'purse-ordered', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'purse-computed', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'purse-hidden', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'subscription', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'subscription-account', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'subscription', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'subscription-billing', '', 1);
 INSERT INTO public.talma_mark VALUES ('erased', '', '2c5e24e3-5fc2-32d4-995d-147da13d105d', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'refund', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'basket', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'shipment', '', 1);
 INSERT INTO public.talma_mark VALUES ('erased', '', 'ed90346d-8ceb-3405-9b8c-15ae0d2e5abd', 1);
@@ -1679,22 +1680,22 @@ INSERT INTO public.talma_mark VALUES ('calls', 'closed-job', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'projection-log', '', 1);
 INSERT INTO public.talma_mark VALUES ('index', 'parcel', 'place', 1);
 INSERT INTO public.talma_mark VALUES ('head', 'parcel', '', 2);
-INSERT INTO public.talma_mark VALUES ('reader', 'parcel', 'seen', 0);
 INSERT INTO public.talma_mark VALUES ('reader', 'parcel', 'log', 0);
-INSERT INTO public.talma_mark VALUES ('calls', 'rental', '', 1);
+INSERT INTO public.talma_mark VALUES ('reader', 'parcel', 'seen', 2);
 INSERT INTO public.talma_mark VALUES ('calls', 'bank', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'limited-job', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'desk', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'rental', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'station', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'limited-job', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'client', '', 1);
-INSERT INTO public.talma_mark VALUES ('calls', 'job', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'desk', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'limited-order', '', 1);
+INSERT INTO public.talma_mark VALUES ('calls', 'job', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'order', '', 1);
 INSERT INTO public.talma_mark VALUES ('calls', 'inspection', '', 1);
-INSERT INTO public.talma_mark VALUES ('crash', 'bank', 'process/aa24b771-4853-44f2-a8b5-14aa30565433', 1767225600000);
-INSERT INTO public.talma_mark VALUES ('crash', 'desk', 'process/201532d2-9532-4f97-b373-efe960c00115', 1767225600000);
+INSERT INTO public.talma_mark VALUES ('crash', 'desk', 'process/53dc8c59-76d0-43fd-8c58-5d296d80b5cd', 1767225600000);
+INSERT INTO public.talma_mark VALUES ('crash', 'bank', 'process/a36489d3-0a13-45b7-9a60-28c8f528dd71', 1767225600000);
 INSERT INTO public.talma_mark VALUES ('index', 'rental', 'customer', 1);
-INSERT INTO public.talma_mark VALUES ('crash', 'parcel', 'process/76f55b4e-1de0-4be3-ae30-e4d1f1b59eb1', 1767225600000);
+INSERT INTO public.talma_mark VALUES ('crash', 'parcel', 'process/ad1abca0-adf1-457c-a204-793d945110dd', 1767225600000);
 INSERT INTO public.talma_mark VALUES ('crash', '/jobs', 'inspection/paused', 1767225600000000);
 
 
@@ -1702,15 +1703,15 @@ INSERT INTO public.talma_mark VALUES ('crash', '/jobs', 'inspection/paused', 176
 -- Data for Name: talma_message; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886966122356777246, 'rental', 'docked', '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"1","messageClass":"Returned","message":{"type":"dev.talma.upgrade.Rentals$Returned","json":" {}"},"sent":"2026-01-01T00:00:00Z","isFromActor":true,"isUnread":false,"caller":null}');
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886966122357399324, 'rental', 'unused', '2026-01-01 00:00:00+00', '{"type":"Cancel","isFromActor":true}');
-INSERT INTO public.talma_message VALUES ('station', 'north', 1886966122357399326, 'station', 'office', '2026-01-01 00:00:00+00', '{"type":"Report"}');
-INSERT INTO public.talma_message VALUES ('basket', 'eve', 1886966122446597346, 'shipment', 'of eve', '2026-01-01 00:00:00+00', '{"type":"Launch","input":{"type":"java.lang.String","json":"\"wait\""},"starter":{"type":"Starter","actor":{"type":"basket","name":"eve"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"},"life":{"actor":"b1eb650d-4b68-3c87-9c71-99967c73f605","id":"8f28c5d9-fbb6-4fa7-8ea0-3df7d8e62a48","erasures":0}}');
-INSERT INTO public.talma_message VALUES ('basket', 'dan', 1886966122471183098, 'basket', 'ivy', '2026-01-01 00:00:00+00', '{"type":"Estimate"}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886966122636309182, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 1","amount":1}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886966122644596196, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 2","amount":2}');
-INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886966122667383874, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 3","amount":3}');
-INSERT INTO public.talma_message VALUES ('wallet', 'carol', 1886966122690887682, 'wallet', 'dave', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"gift","amount":7}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886975134040198634, 'rental', 'docked', '2026-01-01 00:00:00+00', '{"type":"Deliver","id":"1","messageClass":"Returned","message":{"type":"dev.talma.upgrade.Rentals$Returned","json":" {}"},"sent":"2026-01-01T00:00:00Z","isFromActor":true,"isUnread":false,"caller":null}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886975134040734126, 'rental', 'unused', '2026-01-01 00:00:00+00', '{"type":"Cancel","isFromActor":true}');
+INSERT INTO public.talma_message VALUES ('station', 'north', 1886975134040734128, 'station', 'office', '2026-01-01 00:00:00+00', '{"type":"Report"}');
+INSERT INTO public.talma_message VALUES ('basket', 'eve', 1886975134108471296, 'shipment', 'of eve', '2026-01-01 00:00:00+00', '{"type":"Launch","input":{"type":"java.lang.String","json":"\"wait\""},"starter":{"type":"Starter","actor":{"type":"basket","name":"eve"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"},"life":{"actor":"b1eb650d-4b68-3c87-9c71-99967c73f605","id":"0046ce53-e009-497c-9946-9e1b51ff7aac","erasures":0}}');
+INSERT INTO public.talma_message VALUES ('basket', 'dan', 1886975134128315302, 'basket', 'ivy', '2026-01-01 00:00:00+00', '{"type":"Estimate"}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886975134278074134, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 1","amount":1}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886975134286193976, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 2","amount":2}');
+INSERT INTO public.talma_message VALUES ('wallet', 'ada', 1886975134292562218, 'wallet', 'bob', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"transfer 3","amount":3}');
+INSERT INTO public.talma_message VALUES ('wallet', 'carol', 1886975134306416060, 'wallet', 'dave', '2026-01-01 00:00:00+00', '{"type":"Credit","text":"gift","amount":7}');
 
 
 --
@@ -1735,7 +1736,7 @@ INSERT INTO public.talma_migration VALUES (12);
 -- Data for Name: talma_projection; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_projection VALUES ('parcel:seen stamp', -9223372025811534852);
+INSERT INTO public.talma_projection VALUES ('parcel:seen stamp', -9223372025606072468);
 INSERT INTO public.talma_projection VALUES ('parcel:seen', 2);
 
 
@@ -1749,16 +1750,16 @@ INSERT INTO public.talma_projection VALUES ('parcel:seen', 2);
 -- Data for Name: talma_reply; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_reply VALUES ('shelf', 'south', '\sql first', '2027-01-10 03:18:33.04021+00', NULL, NULL, NULL, NULL, 'sql Add', NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886966108590323012', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886966108590323012, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('trip', 'open', 'hotel:open/1886966108626797012', '2026-01-01 00:00:00+00', NULL, 'hotel', 'open', 1886966108626797012, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886966108642091174', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886966108642091174, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886966108715165646', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886966108715165646, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('trip', 'called-off', 'hotel:called-off/1886966108731540152', '2026-01-01 00:00:00+00', NULL, 'hotel', 'called-off', 1886966108731540152, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886966108739505100', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886966108739505100, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886966109489990106', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886966109489990106, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886966109491148846', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886966109491148846, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886966109490948692', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886966109490948692, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shelf', 'south', '\sql first', '2027-01-10 05:41:37.998063+00', NULL, NULL, NULL, NULL, 'sql Add', NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886975111103042782', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886975111103042782, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('trip', 'open', 'hotel:open/1886975111183227166', '2026-01-01 00:00:00+00', NULL, 'hotel', 'open', 1886975111183227166, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'open', 'trip:open/1886975111249726216', '2026-01-01 00:00:00+00', NULL, 'trip', 'open', 1886975111249726216, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886975111453570470', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886975111453570470, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('trip', 'called-off', 'hotel:called-off/1886975111490730438', '2026-01-01 00:00:00+00', NULL, 'hotel', 'called-off', 1886975111490730438, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('hotel', 'called-off', 'trip:called-off/1886975111526975618', '2026-01-01 00:00:00+00', NULL, 'trip', 'called-off', 1886975111526975618, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886975113774079406', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886975113774079406, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886975113785755766', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886975113785755766, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('invoice', 'successor', 'invoice:rejected/1886975113787409726', '2025-12-31 23:59:55+00', NULL, 'invoice', 'rejected', 1886975113787409726, NULL, NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('till', 'north', 'ask/receipt 1', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Add', '{"request hash":"fad6e24671254235","classes":"f6e670c9dd21516a","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('till', 'north', 'ask/refund 1', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'Refund', '{"request hash":"0","classes":"6e789e6aa1b965f4","caller":""}', 'java.lang.IllegalStateException: no change; caused by java.io.IOException: jammed');
 INSERT INTO public.talma_reply VALUES ('vault', 'ada', 'ask/take', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'Take', '{"request hash":"b8b4c2977eabce45","classes":"2719e1ce38c1c2e","caller":""}', 'dev.talma.upgrade.Vaults$TooFew; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVmF1bHRzJFRvb0ZldyIsIm1lc3NhZ2UiOm51bGwsImZpZWxkcyI6eyJtaXNzaW5nIjoiNyJ9LCJjYXVzZSI6bnVsbH0=');
@@ -1768,13 +1769,13 @@ INSERT INTO public.talma_reply VALUES ('vault', 'eve', 'ask/f04c23b9-0af4-339e-a
 INSERT INTO public.talma_reply VALUES ('vault', 'joe', 'ask/f996bb6b-93c6-344b-97ce-da9975fabd32', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/c056295e-6b14-3749-b12c-ce19c2c3ced1', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('vault', 'zoe', 'ask/79833823-d83f-3aff-beb7-f74e1fa3b218', '2026-01-01 00:00:00+00', '2', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"2719e1ce38c1c2e","caller":""}', NULL);
-INSERT INTO public.talma_reply VALUES ('vault', 'kim', 'vault:kim/1886966111443394970', '2026-01-01 00:00:00+00', NULL, 'vault', 'kim', 1886966111443394970, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('vault', 'kim', 'vault:kim/1886975118161945322', '2026-01-01 00:00:00+00', NULL, 'vault', 'kim', 1886975118161945322, NULL, NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('deposit-bank', 'ada', 'ask/room', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('deposit-bank', 'ada', 'ask/car', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886966112488351636', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886966112488351636, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886966112490040768', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886966112490040768, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886966112490040766', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886966112490040766, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('insurer', 'east', 'ask/703be414-82eb-394c-ae30-788c61bc63c7', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'REJECT', '{"request hash":"934a9cade9852b39","classes":"beeb8da1658eec67","caller":"13c84336-6f54-3c09-a509-d16196da1c49"}', 'java.lang.IllegalArgumentException: not covered');
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886975119843242718', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886975119843242718, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886975119846204514', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886975119846204514, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('label', 'reprint', 'label:2/1886975119847257202', '2026-01-01 00:00:00+00', NULL, 'label', '2', 1886975119847257202, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('insurer', 'east', 'ask/30378633-c5b8-300d-9af8-ba3bb9c3206c', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'REJECT', '{"request hash":"934a9cade9852b39","classes":"beeb8da1658eec67","caller":"8cc2dbbc-863e-358f-bca9-6fdc139f6bf5"}', 'java.lang.IllegalArgumentException: not covered');
 INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/DECLINED', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'DECLINED', '{"request hash":"faa832e144d3d03","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Declined; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJERlY2xpbmVkIiwibWVzc2FnZSI6bnVsbCwiZmllbGRzIjp7ImFkdmljZSI6Im51bGwiLCJjb2RlIjoiIn0sImNhdXNlIjpudWxsfQ==');
 INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/OFFLINE', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'OFFLINE', '{"request hash":"9176aaf4dd25781e","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Offline: offline; caused by java.io.IOException: no line; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJE9mZmxpbmUiLCJtZXNzYWdlIjoib2ZmbGluZSIsImZpZWxkcyI6eyJyZWFzb24iOiJcImNhdXNlXCIifSwiY2F1c2UiOnsidHlwZSI6ImphdmEuaW8uSU9FeGNlcHRpb24iLCJtZXNzYWdlIjoibm8gbGluZSIsImZpZWxkcyI6e30sImNhdXNlIjpudWxsfX0=');
 INSERT INTO public.talma_reply VALUES ('terminal', '1', 'ask/EXPIRED', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'EXPIRED', '{"request hash":"96808168b54e8f88","classes":"beeb8da1658eec67","caller":""}', 'dev.talma.upgrade.Terminals$Expired: expired in 2025; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuVGVybWluYWxzJEV4cGlyZWQiLCJtZXNzYWdlIjoiZXhwaXJlZCBpbiAyMDI1IiwiZmllbGRzIjp7IlRocm93YWJsZS5kZXRhaWxNZXNzYWdlIjoiZXhwaXJlZCIsInllYXIiOiIyMDI1In0sImNhdXNlIjpudWxsfQ==');
@@ -1784,42 +1785,43 @@ INSERT INTO public.talma_reply VALUES ('subscription-account', 'sales', 'ask/ece
 INSERT INTO public.talma_reply VALUES ('subscription-account', 'sales', 'ask/bdc7fad5-7ead-314b-af9f-6e537bc7073c', '2026-01-01 00:00:00+00', '1800', NULL, NULL, NULL, 'Book', '{"request hash":"910a2dec89025cc1","classes":"aeb928831ff259d6","converted":"43ada14d396047c4","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('subscription-account', 'fees', 'ask/audit', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
 INSERT INTO public.talma_reply VALUES ('subscription-account', 'fees', 'ask/fee', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'request whose data are erased', NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'of ada', 'basket:ada/1886966116330847758', '2026-01-01 00:00:00+00', NULL, 'basket', 'ada', 1886966116330847758, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'of bob', 'basket:bob/1886966116412784922', '2026-01-01 00:00:00+00', NULL, 'basket', 'bob', 1886966116412784922, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886966116772199116', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886966116772199116, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886966116773412962', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886966116773412962, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886966116772241992', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886966116772241992, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886966116772457190', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886966116772457190, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886966116884712404', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886966116884712404, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'first run', 'shipment:only parcel/1886966116897103720', '2026-01-01 00:00:00+00', NULL, 'shipment', 'only parcel', 1886966116897103720, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886966116908377120', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886966116908377120, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886966117118530208', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886966117118530208, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886966117118530212', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886966117118530212, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886966117118530210', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886966117118530210, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886966116966297006', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886966116966297006, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886966116966629380', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886966116966629380, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886966116966297008', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886966116966297008, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('till', 'south', 'ask/8bdef0cf-e498-3c67-a7a2-fc593c9b0448', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"f6e670c9dd21516a","caller":"e6adbcf1-53df-36c8-a009-412c2ac56223"}', NULL);
-INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886966118318905966', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886966118318905966, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886966118318905968', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886966118318905968, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'paid/till', 'ask/d5ffefd0-5873-3458-bdd5-009a9c28bd51', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"9c94fa70-6649-3b1f-b16f-e58bdfd0f270"}', NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886966120740418164', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886966120740418164, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886966120740514948', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886966120740514948, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886966120822078800', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886966120822078800, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent', 'job:late-parent/child/1886966120836776846', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent/child', 1886966120836776846, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886966120854518398', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886966120854518398, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('job', 'ordered', 'client:grace/1886966120897043362', '2026-01-01 00:00:00+00', NULL, 'client', 'grace', 1886966120897043362, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'paying/till', 'ask/c93d7a56-9f98-3c13-91b5-802fdab588db', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"27519a1b-57e0-3b18-86cb-1c1fd0688189"}', NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'family/child', 'order:family/1886966121404848290', '2026-01-01 00:00:00+00', NULL, 'order', 'family', 1886966121404848290, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886966121633336682', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886966121633336682, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886966121633336686', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886966121633336686, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886966121633336684', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886966121633336684, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886966121635404756', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886966121635404756, NULL, NULL, NULL);
-INSERT INTO public.talma_reply VALUES ('station', 'city', 'ask/683208ba-2b61-39b8-bc49-d369c14b80fc', '2026-01-01 00:00:00+00', '3', NULL, NULL, NULL, 'Add', '{"request hash":"bccdfd9c96a18897","classes":"1e6ace02221c9b80","caller":""}', NULL);
-INSERT INTO public.talma_reply VALUES ('till', 'east', 'ask/5b28f6a6-84ec-38f7-b36f-a9173a3d28a2', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Quote', '{"request hash":"5e41ab087439611e","classes":"381fddd5c9868356","caller":"","effects":"none"}', NULL);
+INSERT INTO public.talma_reply VALUES ('refund', 'ada', 'ask/refund', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, 'Refund', '{"request hash":"f8a60d8ddd9ed70e","classes":"9efbaaa4cc214fd5","caller":""}', 'dev.talma.upgrade.Refunds$Denied; caused by dev.talma.codec.Fields: eyJ0eXBlIjoiZGV2LnRhbG1hLnVwZ3JhZGUuUmVmdW5kcyREZW5pZWQiLCJtZXNzYWdlIjpudWxsLCJmaWVsZHMiOnsiYXJndW1lbnRzOnR5cGVkIjoie1widHlwZVwiOlwiamF2YS5sYW5nLk9iamVjdFtdXCIsXCJqc29uXCI6bnVsbCxcInBhcnRzXCI6W3tcInR5cGVcIjpcImphdmEubGFuZy5Mb25nXCIsXCJqc29uXCI6XCI3XCIsXCJwYXJ0c1wiOm51bGx9LG51bGwse1widHlwZVwiOlwiZGV2LnRhbG1hLnVwZ3JhZGUuUmVmdW5kcyRSZWZ1bmRcIixcImpzb25cIjpcIntcXFwiaXRlbVxcXCI6XFxcInRlYVxcXCJ9XCIsXCJwYXJ0c1wiOm51bGx9XX0iLCJjYXJkOmlnbm9yZWQiOiIiLCJjb2RlOnR5cGVkIjoie1widHlwZVwiOlwiZGV2LnRhbG1hLnVwZ3JhZGUuUmVmdW5kcyRSZWFzb25cIixcImpzb25cIjpcIlxcXCJUT09fTEFURVxcXCJcIixcInBhcnRzXCI6bnVsbH0iLCJkZXRhaWxzOnR5cGVkIjoie1widHlwZVwiOlwiamF2YS51dGlsLk1hcFwiLFwianNvblwiOm51bGwsXCJwYXJ0c1wiOlt7XCJ0eXBlXCI6XCJqYXZhLmxhbmcuU3RyaW5nXCIsXCJqc29uXCI6XCJcXFwiZGF5c1xcXCJcIixcInBhcnRzXCI6bnVsbH0se1widHlwZVwiOlwiamF2YS51dGlsLkxpc3RcIixcImpzb25cIjpudWxsLFwicGFydHNcIjpbe1widHlwZVwiOlwiamF2YS5sYW5nLkludGVnZXJcIixcImpzb25cIjpcIjMwXCIsXCJwYXJ0c1wiOm51bGx9XX1dfSJ9LCJjYXVzZSI6bnVsbH0=');
+INSERT INTO public.talma_reply VALUES ('shipment', 'of ada', 'basket:ada/1886975126345828034', '2026-01-01 00:00:00+00', NULL, 'basket', 'ada', 1886975126345828034, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'of bob', 'basket:bob/1886975126477387210', '2026-01-01 00:00:00+00', NULL, 'basket', 'bob', 1886975126477387210, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886975126979024056', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886975126979024056, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886975126979184420', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886975126979184420, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886975126979184418', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886975126979184418, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'charged fork', 'shipment:charged/1886975126979184416', '2026-01-01 00:00:00+00', NULL, 'shipment', 'charged', 1886975126979184416, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886975127108774656', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886975127108774656, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'first run', 'shipment:only parcel/1886975127143892298', '2026-01-01 00:00:00+00', NULL, 'shipment', 'only parcel', 1886975127143892298, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'only parcel', 'shipment:first run/1886975127170887480', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886975127170887480, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886975127301516084', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886975127301516084, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886975127301516086', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886975127301516086, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'second run', 'shipment:first run/1886975127301516088', '2026-01-01 00:00:00+00', NULL, 'shipment', 'first run', 1886975127301516088, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886975127392745038', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886975127392745038, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886975127393627154', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886975127393627154, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('shipment', 'third run', 'shipment:second run/1886975127392745040', '2026-01-01 00:00:00+00', NULL, 'shipment', 'second run', 1886975127392745040, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('till', 'south', 'ask/ffd7d329-c7af-317f-9046-8f8c852f6923', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Add', '{"request hash":"5e41ab087439611e","classes":"f6e670c9dd21516a","caller":"d9128b74-51b5-33af-8bb6-4507ed1128d0"}', NULL);
+INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886975129390616144', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886975129390616144, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('parcel', 'log', 'projection-log:of parcel/1886975129390836644', '2025-12-31 23:00:00+00', NULL, 'projection-log', 'of parcel', 1886975129390836644, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'paid/till', 'ask/ccb14735-944f-3f59-9e1e-2ade82adbf67', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"21f81d5e-e89a-398d-984c-9b8d5532afbc"}', NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886975132624709202', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886975132624709202, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'parent/child', 'job:parent/1886975132624970688', '2026-01-01 00:00:00+00', NULL, 'job', 'parent', 1886975132624970688, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886975132666626604', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886975132666626604, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent', 'job:late-parent/child/1886975132684794268', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent/child', 1886975132684794268, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'late-parent/child', 'job:late-parent/1886975132691494824', '2026-01-01 00:00:00+00', NULL, 'job', 'late-parent', 1886975132691494824, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('job', 'ordered', 'client:grace/1886975132726530174', '2026-01-01 00:00:00+00', NULL, 'client', 'grace', 1886975132726530174, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'paying/till', 'ask/6e72521d-7d66-38a8-ba6b-32f37660803c', '2026-01-01 00:00:00+00', '5', NULL, NULL, NULL, 'Deposit', '{"request hash":"560bdac295a7871c","classes":"d2aea35a13e08cee","caller":"26dc1547-eda2-3a74-b60b-21828fa33403"}', NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'family/child', 'order:family/1886975133261131352', '2026-01-01 00:00:00+00', NULL, 'order', 'family', 1886975133261131352, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886975133476988196', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886975133476988196, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886975133477616106', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886975133477616106, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886975133477616102', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886975133477616102, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('order', 'fork', 'order:origin/1886975133477616104', '2026-01-01 00:00:00+00', NULL, 'order', 'origin', 1886975133477616104, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('station', 'city', 'ask/a63b1b53-032a-3275-86da-140d0c3a7682', '2026-01-01 00:00:00+00', '3', NULL, NULL, NULL, 'Add', '{"request hash":"bccdfd9c96a18897","classes":"1e6ace02221c9b80","caller":""}', NULL);
+INSERT INTO public.talma_reply VALUES ('till', 'east', 'ask/e8cbed29-ee16-3a73-8e94-3ffb6a5e8e0a', '2026-01-01 00:00:00+00', '1', NULL, NULL, NULL, 'Quote', '{"request hash":"5e41ab087439611e","classes":"381fddd5c9868356","caller":"","effects":"none"}', NULL);
 INSERT INTO public.talma_reply VALUES ('wallet', 'ada', 'ask/payment 1', '2026-01-01 00:00:00+00', '100', NULL, NULL, NULL, 'Deposit', '{"request hash":"11034cb940060647","classes":"d2aea35a13e08cee","caller":""}', NULL);
 INSERT INTO public.talma_reply VALUES ('wallet', 'ada', 'ask/payment 2', '2026-01-01 00:00:00+00', '120', NULL, NULL, NULL, 'Deposit', '{"request hash":"e0eee860bf0224de","classes":"d2aea35a13e08cee","caller":""}', NULL);
-INSERT INTO public.talma_reply VALUES ('wallet', 'dave', 'wallet:carol/1886966122690887682', '2026-01-01 00:00:00+00', NULL, 'wallet', 'carol', 1886966122690887682, NULL, NULL, NULL);
+INSERT INTO public.talma_reply VALUES ('wallet', 'dave', 'wallet:carol/1886975134306416060', '2026-01-01 00:00:00+00', NULL, 'wallet', 'carol', 1886975134306416060, NULL, NULL, NULL);
 
 
 --
@@ -1834,22 +1836,7 @@ INSERT INTO public.talma_row VALUES ('shelf', 'north', 'stock', 'tea', '{"delive
 -- Data for Name: talma_schema; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_schema VALUES ('shelf rows:stock', 1, '2027-01-10 03:18:32.630733+00', '{
-  "state" : "Stock",
-  "messages" : "String",
-  "types" : {
-    "Stock" : {
-      "fields" : {
-        "deliveries" : {
-          "list" : "int",
-          "duplicates" : true
-        }
-      }
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-10 03:18:32.65389+00', '{
+INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-10 05:41:36.679212+00', '{
   "state" : "State",
   "messages" : "Wallet",
   "types" : {
@@ -1930,7 +1917,888 @@ INSERT INTO public.talma_schema VALUES ('wallet', 1, '2027-01-10 03:18:32.65389+
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-10 03:18:32.66367+00', '{
+INSERT INTO public.talma_schema VALUES ('guest', 1, '2027-01-10 05:41:36.836146+00', '{
+  "state" : "State",
+  "messages" : "Wallet",
+  "types" : {
+    "State" : {
+      "fields" : {
+        "entries" : {
+          "list" : "String",
+          "duplicates" : true
+        },
+        "balance" : "int",
+        "profile" : {
+          "optional" : "Profile"
+        }
+      }
+    },
+    "Wallet" : {
+      "parts" : [ "Deposit", "Transfer", "Credit", "Plan", "Describe", "Read" ]
+    },
+    "Profile" : {
+      "fields" : {
+        "note" : "String",
+        "level" : "Level",
+        "since" : "Instant",
+        "number" : "long",
+        "limits" : {
+          "map" : [ "String", "BigDecimal" ]
+        },
+        "partner" : {
+          "actor" : "Wallet"
+        }
+      }
+    },
+    "Deposit" : {
+      "fields" : {
+        "text" : "String",
+        "amount" : "int"
+      },
+      "reply" : "int"
+    },
+    "Transfer" : {
+      "fields" : {
+        "text" : "String",
+        "amount" : "int",
+        "to" : {
+          "actor" : "Wallet"
+        }
+      },
+      "reply" : "int"
+    },
+    "Credit" : {
+      "fields" : {
+        "text" : "String",
+        "amount" : "int"
+      }
+    },
+    "Plan" : {
+      "fields" : {
+        "text" : "String",
+        "amount" : "int",
+        "delay" : "Duration",
+        "periodic" : "boolean"
+      },
+      "reply" : "int"
+    },
+    "Describe" : {
+      "fields" : {
+        "profile" : "Profile"
+      },
+      "reply" : "int"
+    },
+    "Read" : {
+      "fields" : { },
+      "reply" : "State"
+    },
+    "Level" : {
+      "constants" : [ "BASIC", "GOLD" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('shelf rows:stock', 1, '2027-01-10 05:41:36.88469+00', '{
+  "state" : "Stock",
+  "messages" : "String",
+  "types" : {
+    "Stock" : {
+      "fields" : {
+        "deliveries" : {
+          "list" : "int",
+          "duplicates" : true
+        }
+      }
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('restock', 1, '2027-01-10 05:41:36.936578+00', '{
+  "state" : "Progress",
+  "messages" : "Command",
+  "types" : {
+    "Progress" : {
+      "fields" : {
+        "id" : "String",
+        "trace" : {
+          "map" : [ "String", "String" ]
+        },
+        "status" : "WorkflowStatus",
+        "pending" : {
+          "optional" : "Pending"
+        },
+        "isCancelled" : "boolean",
+        "restarts" : "Restarts",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "frontier" : {
+          "optional" : "Frontier"
+        },
+        "extras" : {
+          "optional" : "Extras"
+        },
+        "ended" : {
+          "optional" : "Instant"
+        },
+        "tied" : {
+          "optional" : "String"
+        },
+        "starters" : {
+          "optional" : "Ties"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        },
+        "callers" : {
+          "optional" : "SignalCallers"
+        }
+      }
+    },
+    "Command" : {
+      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
+    },
+    "WorkflowStatus" : {
+      "fields" : {
+        "phase" : "Phase",
+        "detail" : "String",
+        "until" : {
+          "optional" : "Instant"
+        }
+      }
+    },
+    "Pending" : {
+      "fields" : {
+        "call" : "StoredCall",
+        "key" : "String",
+        "until" : {
+          "optional" : "Instant"
+        },
+        "attempts" : "int",
+        "failure" : {
+          "optional" : "Failure"
+        },
+        "refusals" : {
+          "map" : [ "String", "int" ]
+        },
+        "since" : {
+          "optional" : "Instant"
+        },
+        "halt" : {
+          "optional" : "Halt"
+        },
+        "exhaustion" : {
+          "optional" : "Exhaustion"
+        },
+        "join" : {
+          "optional" : "JoinCondition"
+        }
+      }
+    },
+    "Restarts" : {
+      "fields" : {
+        "count" : "int",
+        "size" : "long"
+      }
+    },
+    "Recipient" : {
+      "parts" : [ "Parent", "Starter" ]
+    },
+    "Encoded" : {
+      "fields" : {
+        "type" : "String",
+        "json" : "String"
+      }
+    },
+    "Frontier" : {
+      "fields" : {
+        "place" : "long",
+        "next" : "Next",
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "isCancelledStuck" : "boolean",
+        "begun" : {
+          "optional" : "Begun"
+        }
+      }
+    },
+    "Extras" : {
+      "fields" : {
+        "own" : {
+          "optional" : "WorkflowStatus"
+        },
+        "branches" : {
+          "map" : [ "String", "Stored" ]
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "checkpoints" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "ticket" : {
+          "optional" : "String"
+        },
+        "permit" : {
+          "optional" : "Permit"
+        },
+        "bug" : {
+          "optional" : "Failure"
+        },
+        "lineage" : "Lineage",
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "cancels" : {
+          "optional" : "Cancels"
+        },
+        "deadlock" : {
+          "optional" : "String"
+        },
+        "child" : {
+          "optional" : "String"
+        },
+        "uncompensated" : {
+          "optional" : "String"
+        },
+        "legacyCalls" : {
+          "optional" : "long"
+        },
+        "parkedSignals" : {
+          "list" : "int"
+        },
+        "abandoned" : {
+          "optional" : "Abandoned"
+        }
+      }
+    },
+    "Ties" : {
+      "fields" : {
+        "parents" : {
+          "map" : [ "String", "String" ]
+        },
+        "holders" : {
+          "map" : [ "String", "String" ]
+        },
+        "told" : {
+          "list" : "Starter"
+        },
+        "lives" : {
+          "map" : [ "String", "Life" ]
+        }
+      }
+    },
+    "Remains" : {
+      "fields" : {
+        "hasPivot" : "boolean",
+        "hasUndos" : "boolean",
+        "isDoubtful" : "boolean",
+        "running" : {
+          "list" : "String"
+        },
+        "differsByTime" : {
+          "optional" : "boolean"
+        }
+      }
+    },
+    "SignalCallers" : {
+      "fields" : {
+        "first" : "int",
+        "retried" : {
+          "list" : "Signal"
+        }
+      }
+    },
+    "Start" : {
+      "fields" : {
+        "input" : "Encoded",
+        "id" : {
+          "optional" : "String"
+        },
+        "caller" : {
+          "optional" : "Caller"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Deliver" : {
+      "fields" : {
+        "id" : "String",
+        "messageClass" : "String",
+        "message" : "Encoded",
+        "sent" : {
+          "optional" : "Instant"
+        },
+        "isFromActor" : "boolean",
+        "isUnread" : "boolean",
+        "caller" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Cancel" : {
+      "fields" : {
+        "isFromActor" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "Abandon" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "SkipUndo" : {
+      "fields" : {
+        "undo" : "String",
+        "id" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "RetryNow" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "ForkAs" : {
+      "fields" : {
+        "name" : "String",
+        "step" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Rerun" : {
+      "fields" : {
+        "id" : "String",
+        "fork" : {
+          "optional" : "ForkAs"
+        },
+        "isOverride" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "StartOver" : {
+      "fields" : {
+        "name" : "String",
+        "id" : "String",
+        "isConfirmed" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "ShowCause" : {
+      "fields" : { },
+      "reply" : {
+        "optional" : "Pending"
+      }
+    },
+    "ShowValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : {
+        "optional" : "Encoded"
+      }
+    },
+    "ShowCancellation" : {
+      "fields" : { },
+      "reply" : "Cancellation"
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "WorkflowStatus"
+    },
+    "AwaitEnd" : {
+      "fields" : { },
+      "reply" : "End"
+    },
+    "ShowPivot" : {
+      "fields" : {
+        "parent" : {
+          "optional" : "Parent"
+        }
+      },
+      "reply" : "Standing"
+    },
+    "ShowBlockers" : {
+      "fields" : { },
+      "reply" : "Blockers"
+    },
+    "Deadlock" : {
+      "fields" : {
+        "advice" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Launch" : {
+      "fields" : {
+        "input" : "Encoded",
+        "starter" : {
+          "optional" : "Recipient"
+        },
+        "life" : {
+          "optional" : "Life"
+        }
+      }
+    },
+    "Watch" : {
+      "fields" : {
+        "parent" : "Recipient",
+        "isStored" : "boolean"
+      }
+    },
+    "Ended" : {
+      "fields" : {
+        "key" : "String",
+        "end" : "End"
+      }
+    },
+    "Reserve" : {
+      "fields" : {
+        "origin" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Inherit" : {
+      "fields" : {
+        "entry" : "Entry"
+      }
+    },
+    "Forked" : {
+      "fields" : {
+        "id" : "String",
+        "lineage" : "Lineage",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "ties" : {
+          "optional" : "Ties"
+        }
+      }
+    },
+    "WakeBranches" : {
+      "fields" : { }
+    },
+    "Overdue" : {
+      "fields" : { }
+    },
+    "Wake" : {
+      "fields" : { }
+    },
+    "TellAgain" : {
+      "fields" : { }
+    },
+    "Expire" : {
+      "fields" : { }
+    },
+    "Admit" : {
+      "fields" : { },
+      "reply" : "Done"
+    },
+    "StepEnded" : {
+      "fields" : {
+        "id" : "String",
+        "entries" : {
+          "list" : "Entry"
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "failed" : {
+          "optional" : "Pending"
+        }
+      },
+      "reply" : "Done"
+    },
+    "StepRuns" : {
+      "fields" : {
+        "id" : "String"
+      },
+      "reply" : "StepOrder"
+    },
+    "NeedsPermit" : {
+      "fields" : {
+        "ticket" : "String",
+        "isOffer" : "boolean",
+        "limit" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "boolean"
+    },
+    "StoreValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        },
+        "value" : "Encoded"
+      },
+      "reply" : "Done"
+    },
+    "Fetched" : {
+      "fields" : {
+        "message" : "Deliver"
+      },
+      "reply" : "Done"
+    },
+    "Look" : {
+      "fields" : { }
+    },
+    "RunEnded" : {
+      "fields" : {
+        "run" : "long"
+      }
+    },
+    "FreeThread" : {
+      "fields" : { }
+    },
+    "Phase" : {
+      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
+    },
+    "StoredCall" : {
+      "fields" : {
+        "kind" : "StoredKind",
+        "name" : "String",
+        "isJoin" : "boolean"
+      }
+    },
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    },
+    "Halt" : {
+      "fields" : {
+        "key" : "String",
+        "starts" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Exhaustion" : {
+      "fields" : {
+        "key" : "String",
+        "time" : "Instant"
+      }
+    },
+    "JoinCondition" : {
+      "fields" : {
+        "key" : "String",
+        "since" : {
+          "optional" : "Instant"
+        },
+        "entries" : "int",
+        "endsAtFailure" : "boolean",
+        "onlyEnd" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Parent" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "key" : "String"
+      }
+    },
+    "Starter" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "before" : "String",
+        "after" : "String"
+      }
+    },
+    "Next" : {
+      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
+    },
+    "Finishing" : {
+      "fields" : {
+        "id" : "String",
+        "until" : "Instant",
+        "isExtended" : "boolean",
+        "isCancelled" : "boolean"
+      }
+    },
+    "Begun" : {
+      "fields" : {
+        "place" : "long",
+        "call" : "StoredCall"
+      }
+    },
+    "Stored" : {
+      "fields" : {
+        "pending" : "Pending",
+        "next" : "Next",
+        "pause" : {
+          "optional" : "WorkflowStatus"
+        },
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "numbers" : {
+          "optional" : "String"
+        },
+        "wholeFailure" : {
+          "optional" : "int"
+        }
+      }
+    },
+    "Permit" : {
+      "fields" : {
+        "limit" : "String",
+        "ticket" : "String",
+        "serial" : "long"
+      }
+    },
+    "Lineage" : {
+      "fields" : {
+        "keys" : {
+          "map" : [ "String", "String" ]
+        },
+        "past" : {
+          "optional" : "Past"
+        },
+        "origin" : {
+          "optional" : "String"
+        },
+        "fork" : {
+          "optional" : "String"
+        },
+        "restart" : {
+          "optional" : "String"
+        },
+        "undone" : {
+          "map" : [ "String", "Undone" ]
+        },
+        "successor" : {
+          "optional" : "String"
+        },
+        "earlierOrigins" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Wanted" : {
+      "fields" : {
+        "limit" : "String",
+        "key" : "long"
+      }
+    },
+    "Cancels" : {
+      "fields" : {
+        "byCaller" : "int",
+        "byDeadline" : "int",
+        "isForced" : "boolean"
+      }
+    },
+    "Abandoned" : {
+      "fields" : {
+        "id" : "String",
+        "calls" : {
+          "list" : "Pending"
+        }
+      }
+    },
+    "Life" : {
+      "fields" : {
+        "actor" : "String",
+        "id" : "String",
+        "erasures" : "long"
+      }
+    },
+    "Signal" : {
+      "fields" : {
+        "place" : "int",
+        "caller" : "String"
+      }
+    },
+    "Caller" : {
+      "fields" : {
+        "workflow" : "String",
+        "id" : "String",
+        "isParent" : "boolean",
+        "isRepeat" : "boolean",
+        "isSole" : "boolean"
+      }
+    },
+    "Answer" : {
+      "fields" : {
+        "reason" : {
+          "optional" : "Reason"
+        },
+        "refusal" : {
+          "optional" : "String"
+        },
+        "isTemporary" : "boolean"
+      }
+    },
+    "Cancellation" : {
+      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
+    },
+    "End" : {
+      "fields" : {
+        "status" : "WorkflowStatus",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        }
+      }
+    },
+    "Standing" : {
+      "fields" : {
+        "isOpen" : "boolean",
+        "isPastPivot" : "boolean",
+        "children" : {
+          "list" : "String"
+        },
+        "hasPivot" : "boolean",
+        "isEnding" : "boolean",
+        "end" : {
+          "optional" : "End"
+        },
+        "undos" : {
+          "list" : "String"
+        },
+        "startsAfterPivot" : {
+          "list" : "String"
+        },
+        "parents" : {
+          "list" : "String"
+        },
+        "failed" : {
+          "list" : "String"
+        },
+        "leftovers" : {
+          "optional" : {
+            "list" : "String"
+          }
+        }
+      }
+    },
+    "Blockers" : {
+      "fields" : {
+        "workflows" : {
+          "list" : "String"
+        },
+        "permits" : {
+          "list" : "Wanted"
+        }
+      }
+    },
+    "Entry" : {
+      "fields" : {
+        "call" : "Call",
+        "value" : "Encoded",
+        "timing" : {
+          "optional" : "Timing"
+        },
+        "next" : {
+          "optional" : "Call"
+        }
+      }
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    },
+    "StepOrder" : {
+      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
+    },
+    "StoredKind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
+    },
+    "ActorId" : {
+      "fields" : {
+        "type" : "String",
+        "name" : "String"
+      }
+    },
+    "Past" : {
+      "fields" : {
+        "name" : "String",
+        "calls" : "long",
+        "changes" : {
+          "list" : "String"
+        },
+        "effects" : {
+          "map" : [ "String", "String" ]
+        },
+        "succeeded" : {
+          "list" : "String"
+        },
+        "undos" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "firstUses" : {
+          "map" : [ "String", "Instant" ]
+        },
+        "refusals" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "children" : {
+          "list" : "String"
+        },
+        "replies" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "inputs" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "tied" : {
+          "optional" : {
+            "list" : "int"
+          }
+        }
+      }
+    },
+    "Undone" : {
+      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
+    },
+    "Reason" : {
+      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
+    },
+    "Call" : {
+      "fields" : {
+        "kind" : "Kind",
+        "name" : "String"
+      }
+    },
+    "Timing" : {
+      "fields" : {
+        "begin" : "long",
+        "millis" : "long",
+        "attempts" : "int"
+      }
+    },
+    "Basis" : {
+      "fields" : {
+        "before" : "long",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "untimed" : {
+          "optional" : "long"
+        }
+      }
+    },
+    "Kind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
+    }
+  }
+}');
+INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-10 05:41:36.990162+00', '{
   "state" : "int",
   "messages" : "Shelves",
   "types" : {
@@ -1957,873 +2825,7 @@ INSERT INTO public.talma_schema VALUES ('shelf', 1, '2027-01-10 03:18:32.66367+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock', 1, '2027-01-10 03:18:32.680649+00', '{
-  "state" : "Progress",
-  "messages" : "Command",
-  "types" : {
-    "Progress" : {
-      "fields" : {
-        "id" : "String",
-        "trace" : {
-          "map" : [ "String", "String" ]
-        },
-        "status" : "WorkflowStatus",
-        "pending" : {
-          "optional" : "Pending"
-        },
-        "isCancelled" : "boolean",
-        "restarts" : "Restarts",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "frontier" : {
-          "optional" : "Frontier"
-        },
-        "extras" : {
-          "optional" : "Extras"
-        },
-        "ended" : {
-          "optional" : "Instant"
-        },
-        "tied" : {
-          "optional" : "String"
-        },
-        "starters" : {
-          "optional" : "Ties"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        },
-        "callers" : {
-          "optional" : "SignalCallers"
-        }
-      }
-    },
-    "Command" : {
-      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
-    },
-    "WorkflowStatus" : {
-      "fields" : {
-        "phase" : "Phase",
-        "detail" : "String",
-        "until" : {
-          "optional" : "Instant"
-        }
-      }
-    },
-    "Pending" : {
-      "fields" : {
-        "call" : "StoredCall",
-        "key" : "String",
-        "until" : {
-          "optional" : "Instant"
-        },
-        "attempts" : "int",
-        "failure" : {
-          "optional" : "Failure"
-        },
-        "refusals" : {
-          "map" : [ "String", "int" ]
-        },
-        "since" : {
-          "optional" : "Instant"
-        },
-        "halt" : {
-          "optional" : "Halt"
-        },
-        "exhaustion" : {
-          "optional" : "Exhaustion"
-        },
-        "join" : {
-          "optional" : "JoinCondition"
-        }
-      }
-    },
-    "Restarts" : {
-      "fields" : {
-        "count" : "int",
-        "size" : "long"
-      }
-    },
-    "Recipient" : {
-      "parts" : [ "Parent", "Starter" ]
-    },
-    "Encoded" : {
-      "fields" : {
-        "type" : "String",
-        "json" : "String"
-      }
-    },
-    "Frontier" : {
-      "fields" : {
-        "place" : "long",
-        "next" : "Next",
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "isCancelledStuck" : "boolean",
-        "begun" : {
-          "optional" : "Begun"
-        }
-      }
-    },
-    "Extras" : {
-      "fields" : {
-        "own" : {
-          "optional" : "WorkflowStatus"
-        },
-        "branches" : {
-          "map" : [ "String", "Stored" ]
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "checkpoints" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "ticket" : {
-          "optional" : "String"
-        },
-        "permit" : {
-          "optional" : "Permit"
-        },
-        "bug" : {
-          "optional" : "Failure"
-        },
-        "lineage" : "Lineage",
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "cancels" : {
-          "optional" : "Cancels"
-        },
-        "deadlock" : {
-          "optional" : "String"
-        },
-        "child" : {
-          "optional" : "String"
-        },
-        "uncompensated" : {
-          "optional" : "String"
-        },
-        "legacyCalls" : {
-          "optional" : "long"
-        },
-        "parkedSignals" : {
-          "list" : "int"
-        },
-        "abandoned" : {
-          "optional" : "Abandoned"
-        }
-      }
-    },
-    "Ties" : {
-      "fields" : {
-        "parents" : {
-          "map" : [ "String", "String" ]
-        },
-        "holders" : {
-          "map" : [ "String", "String" ]
-        },
-        "told" : {
-          "list" : "Starter"
-        },
-        "lives" : {
-          "map" : [ "String", "Life" ]
-        }
-      }
-    },
-    "Remains" : {
-      "fields" : {
-        "hasPivot" : "boolean",
-        "hasUndos" : "boolean",
-        "isDoubtful" : "boolean",
-        "running" : {
-          "list" : "String"
-        },
-        "differsByTime" : {
-          "optional" : "boolean"
-        }
-      }
-    },
-    "SignalCallers" : {
-      "fields" : {
-        "first" : "int",
-        "retried" : {
-          "list" : "Signal"
-        }
-      }
-    },
-    "Start" : {
-      "fields" : {
-        "input" : "Encoded",
-        "id" : {
-          "optional" : "String"
-        },
-        "caller" : {
-          "optional" : "Caller"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Deliver" : {
-      "fields" : {
-        "id" : "String",
-        "messageClass" : "String",
-        "message" : "Encoded",
-        "sent" : {
-          "optional" : "Instant"
-        },
-        "isFromActor" : "boolean",
-        "isUnread" : "boolean",
-        "caller" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Cancel" : {
-      "fields" : {
-        "isFromActor" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "Abandon" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "SkipUndo" : {
-      "fields" : {
-        "undo" : "String",
-        "id" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "RetryNow" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "ForkAs" : {
-      "fields" : {
-        "name" : "String",
-        "step" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Rerun" : {
-      "fields" : {
-        "id" : "String",
-        "fork" : {
-          "optional" : "ForkAs"
-        },
-        "isOverride" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "StartOver" : {
-      "fields" : {
-        "name" : "String",
-        "id" : "String",
-        "isConfirmed" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "ShowCause" : {
-      "fields" : { },
-      "reply" : {
-        "optional" : "Pending"
-      }
-    },
-    "ShowValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : {
-        "optional" : "Encoded"
-      }
-    },
-    "ShowCancellation" : {
-      "fields" : { },
-      "reply" : "Cancellation"
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "WorkflowStatus"
-    },
-    "AwaitEnd" : {
-      "fields" : { },
-      "reply" : "End"
-    },
-    "ShowPivot" : {
-      "fields" : {
-        "parent" : {
-          "optional" : "Parent"
-        }
-      },
-      "reply" : "Standing"
-    },
-    "ShowBlockers" : {
-      "fields" : { },
-      "reply" : "Blockers"
-    },
-    "Deadlock" : {
-      "fields" : {
-        "advice" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Launch" : {
-      "fields" : {
-        "input" : "Encoded",
-        "starter" : {
-          "optional" : "Recipient"
-        },
-        "life" : {
-          "optional" : "Life"
-        }
-      }
-    },
-    "Watch" : {
-      "fields" : {
-        "parent" : "Recipient",
-        "isStored" : "boolean"
-      }
-    },
-    "Ended" : {
-      "fields" : {
-        "key" : "String",
-        "end" : "End"
-      }
-    },
-    "Reserve" : {
-      "fields" : {
-        "origin" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Inherit" : {
-      "fields" : {
-        "entry" : "Entry"
-      }
-    },
-    "Forked" : {
-      "fields" : {
-        "id" : "String",
-        "lineage" : "Lineage",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "ties" : {
-          "optional" : "Ties"
-        }
-      }
-    },
-    "WakeBranches" : {
-      "fields" : { }
-    },
-    "Overdue" : {
-      "fields" : { }
-    },
-    "Wake" : {
-      "fields" : { }
-    },
-    "TellAgain" : {
-      "fields" : { }
-    },
-    "Expire" : {
-      "fields" : { }
-    },
-    "Admit" : {
-      "fields" : { },
-      "reply" : "Done"
-    },
-    "StepEnded" : {
-      "fields" : {
-        "id" : "String",
-        "entries" : {
-          "list" : "Entry"
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "failed" : {
-          "optional" : "Pending"
-        }
-      },
-      "reply" : "Done"
-    },
-    "StepRuns" : {
-      "fields" : {
-        "id" : "String"
-      },
-      "reply" : "StepOrder"
-    },
-    "NeedsPermit" : {
-      "fields" : {
-        "ticket" : "String",
-        "isOffer" : "boolean",
-        "limit" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "boolean"
-    },
-    "StoreValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        },
-        "value" : "Encoded"
-      },
-      "reply" : "Done"
-    },
-    "Fetched" : {
-      "fields" : {
-        "message" : "Deliver"
-      },
-      "reply" : "Done"
-    },
-    "Look" : {
-      "fields" : { }
-    },
-    "RunEnded" : {
-      "fields" : {
-        "run" : "long"
-      }
-    },
-    "FreeThread" : {
-      "fields" : { }
-    },
-    "Phase" : {
-      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
-    },
-    "StoredCall" : {
-      "fields" : {
-        "kind" : "StoredKind",
-        "name" : "String",
-        "isJoin" : "boolean"
-      }
-    },
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    },
-    "Halt" : {
-      "fields" : {
-        "key" : "String",
-        "starts" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Exhaustion" : {
-      "fields" : {
-        "key" : "String",
-        "time" : "Instant"
-      }
-    },
-    "JoinCondition" : {
-      "fields" : {
-        "key" : "String",
-        "since" : {
-          "optional" : "Instant"
-        },
-        "entries" : "int",
-        "endsAtFailure" : "boolean",
-        "onlyEnd" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Parent" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "key" : "String"
-      }
-    },
-    "Starter" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "before" : "String",
-        "after" : "String"
-      }
-    },
-    "Next" : {
-      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
-    },
-    "Finishing" : {
-      "fields" : {
-        "id" : "String",
-        "until" : "Instant",
-        "isExtended" : "boolean",
-        "isCancelled" : "boolean"
-      }
-    },
-    "Begun" : {
-      "fields" : {
-        "place" : "long",
-        "call" : "StoredCall"
-      }
-    },
-    "Stored" : {
-      "fields" : {
-        "pending" : "Pending",
-        "next" : "Next",
-        "pause" : {
-          "optional" : "WorkflowStatus"
-        },
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "numbers" : {
-          "optional" : "String"
-        },
-        "wholeFailure" : {
-          "optional" : "int"
-        }
-      }
-    },
-    "Permit" : {
-      "fields" : {
-        "limit" : "String",
-        "ticket" : "String",
-        "serial" : "long"
-      }
-    },
-    "Lineage" : {
-      "fields" : {
-        "keys" : {
-          "map" : [ "String", "String" ]
-        },
-        "past" : {
-          "optional" : "Past"
-        },
-        "origin" : {
-          "optional" : "String"
-        },
-        "fork" : {
-          "optional" : "String"
-        },
-        "restart" : {
-          "optional" : "String"
-        },
-        "undone" : {
-          "map" : [ "String", "Undone" ]
-        },
-        "successor" : {
-          "optional" : "String"
-        },
-        "earlierOrigins" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Wanted" : {
-      "fields" : {
-        "limit" : "String",
-        "key" : "long"
-      }
-    },
-    "Cancels" : {
-      "fields" : {
-        "byCaller" : "int",
-        "byDeadline" : "int",
-        "isForced" : "boolean"
-      }
-    },
-    "Abandoned" : {
-      "fields" : {
-        "id" : "String",
-        "calls" : {
-          "list" : "Pending"
-        }
-      }
-    },
-    "Life" : {
-      "fields" : {
-        "actor" : "String",
-        "id" : "String",
-        "erasures" : "long"
-      }
-    },
-    "Signal" : {
-      "fields" : {
-        "place" : "int",
-        "caller" : "String"
-      }
-    },
-    "Caller" : {
-      "fields" : {
-        "workflow" : "String",
-        "id" : "String",
-        "isParent" : "boolean",
-        "isRepeat" : "boolean",
-        "isSole" : "boolean"
-      }
-    },
-    "Answer" : {
-      "fields" : {
-        "reason" : {
-          "optional" : "Reason"
-        },
-        "refusal" : {
-          "optional" : "String"
-        },
-        "isTemporary" : "boolean"
-      }
-    },
-    "Cancellation" : {
-      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
-    },
-    "End" : {
-      "fields" : {
-        "status" : "WorkflowStatus",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        }
-      }
-    },
-    "Standing" : {
-      "fields" : {
-        "isOpen" : "boolean",
-        "isPastPivot" : "boolean",
-        "children" : {
-          "list" : "String"
-        },
-        "hasPivot" : "boolean",
-        "isEnding" : "boolean",
-        "end" : {
-          "optional" : "End"
-        },
-        "undos" : {
-          "list" : "String"
-        },
-        "startsAfterPivot" : {
-          "list" : "String"
-        },
-        "parents" : {
-          "list" : "String"
-        },
-        "failed" : {
-          "list" : "String"
-        },
-        "leftovers" : {
-          "optional" : {
-            "list" : "String"
-          }
-        }
-      }
-    },
-    "Blockers" : {
-      "fields" : {
-        "workflows" : {
-          "list" : "String"
-        },
-        "permits" : {
-          "list" : "Wanted"
-        }
-      }
-    },
-    "Entry" : {
-      "fields" : {
-        "call" : "Call",
-        "value" : "Encoded",
-        "timing" : {
-          "optional" : "Timing"
-        },
-        "next" : {
-          "optional" : "Call"
-        }
-      }
-    },
-    "Done" : {
-      "constants" : [ "DONE" ]
-    },
-    "StepOrder" : {
-      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
-    },
-    "StoredKind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
-    },
-    "ActorId" : {
-      "fields" : {
-        "type" : "String",
-        "name" : "String"
-      }
-    },
-    "Past" : {
-      "fields" : {
-        "name" : "String",
-        "calls" : "long",
-        "changes" : {
-          "list" : "String"
-        },
-        "effects" : {
-          "map" : [ "String", "String" ]
-        },
-        "succeeded" : {
-          "list" : "String"
-        },
-        "undos" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "firstUses" : {
-          "map" : [ "String", "Instant" ]
-        },
-        "refusals" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "children" : {
-          "list" : "String"
-        },
-        "replies" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "inputs" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "tied" : {
-          "optional" : {
-            "list" : "int"
-          }
-        }
-      }
-    },
-    "Undone" : {
-      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
-    },
-    "Reason" : {
-      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
-    },
-    "Call" : {
-      "fields" : {
-        "kind" : "Kind",
-        "name" : "String"
-      }
-    },
-    "Timing" : {
-      "fields" : {
-        "begin" : "long",
-        "millis" : "long",
-        "attempts" : "int"
-      }
-    },
-    "Basis" : {
-      "fields" : {
-        "before" : "long",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "untimed" : {
-          "optional" : "long"
-        }
-      }
-    },
-    "Kind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
-    }
-  }
-}');
-INSERT INTO public.talma_schema VALUES ('guest', 1, '2027-01-10 03:18:32.715688+00', '{
-  "state" : "State",
-  "messages" : "Wallet",
-  "types" : {
-    "State" : {
-      "fields" : {
-        "entries" : {
-          "list" : "String",
-          "duplicates" : true
-        },
-        "balance" : "int",
-        "profile" : {
-          "optional" : "Profile"
-        }
-      }
-    },
-    "Wallet" : {
-      "parts" : [ "Deposit", "Transfer", "Credit", "Plan", "Describe", "Read" ]
-    },
-    "Profile" : {
-      "fields" : {
-        "note" : "String",
-        "level" : "Level",
-        "since" : "Instant",
-        "number" : "long",
-        "limits" : {
-          "map" : [ "String", "BigDecimal" ]
-        },
-        "partner" : {
-          "actor" : "Wallet"
-        }
-      }
-    },
-    "Deposit" : {
-      "fields" : {
-        "text" : "String",
-        "amount" : "int"
-      },
-      "reply" : "int"
-    },
-    "Transfer" : {
-      "fields" : {
-        "text" : "String",
-        "amount" : "int",
-        "to" : {
-          "actor" : "Wallet"
-        }
-      },
-      "reply" : "int"
-    },
-    "Credit" : {
-      "fields" : {
-        "text" : "String",
-        "amount" : "int"
-      }
-    },
-    "Plan" : {
-      "fields" : {
-        "text" : "String",
-        "amount" : "int",
-        "delay" : "Duration",
-        "periodic" : "boolean"
-      },
-      "reply" : "int"
-    },
-    "Describe" : {
-      "fields" : {
-        "profile" : "Profile"
-      },
-      "reply" : "int"
-    },
-    "Read" : {
-      "fields" : { },
-      "reply" : "State"
-    },
-    "Level" : {
-      "constants" : [ "BASIC", "GOLD" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need', 1, '2027-01-10 03:18:32.787117+00', '{
+INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need', 1, '2027-01-10 05:41:37.158265+00', '{
   "state" : "Need",
   "messages" : "String",
   "types" : {
@@ -2836,7 +2838,7 @@ INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Need'
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Approval', 1, '2027-01-10 03:18:32.79598+00', '{
+INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Approval', 1, '2027-01-10 05:41:37.193921+00', '{
   "state" : "Approval",
   "messages" : "String",
   "types" : {
@@ -2848,19 +2850,19 @@ INSERT INTO public.talma_schema VALUES ('restock dev.talma.upgrade.Shelves$Appro
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('restock java.lang.String', 1, '2027-01-10 03:18:32.800417+00', '{
+INSERT INTO public.talma_schema VALUES ('restock java.lang.String', 1, '2027-01-10 05:41:37.215952+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('trip java.lang.String', 1, '2027-01-10 03:18:33.457335+00', '{
+INSERT INTO public.talma_schema VALUES ('trip java.lang.String', 1, '2027-01-10 05:41:38.545615+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-10 03:18:33.494177+00', '{
+INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-10 05:41:38.735127+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -3645,7 +3647,7 @@ INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-10 03:18:33.494177+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-10 03:18:33.52886+00', '{
+INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-10 05:41:38.781506+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -4430,7 +4432,7 @@ INSERT INTO public.talma_schema VALUES ('payout', 1, '2027-01-10 03:18:33.52886+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-10 03:18:33.538057+00', '{
+INSERT INTO public.talma_schema VALUES ('hotel', 1, '2027-01-10 05:41:38.814325+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -5215,13 +5217,13 @@ INSERT INTO public.talma_schema VALUES ('trip', 1, '2027-01-10 03:18:33.538057+0
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('hotel java.lang.String', 1, '2027-01-10 03:18:33.648301+00', '{
+INSERT INTO public.talma_schema VALUES ('hotel java.lang.String', 1, '2027-01-10 05:41:39.045881+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2027-01-10 03:18:33.939028+00', '{
+INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2027-01-10 05:41:39.81893+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -5238,19 +5240,13 @@ INSERT INTO public.talma_schema VALUES ('trip dev.talma.workflow.Failure', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('payout java.lang.String', 1, '2027-01-10 03:18:33.976261+00', '{
+INSERT INTO public.talma_schema VALUES ('payout java.lang.String', 1, '2027-01-10 05:41:39.897841+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('invoice java.lang.String', 1, '2027-01-10 03:18:34.248656+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-10 03:18:34.286938+00', '{
+INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-10 05:41:40.750008+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -6035,7 +6031,7 @@ INSERT INTO public.talma_schema VALUES ('invoice', 1, '2027-01-10 03:18:34.28693
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-10 03:18:34.30035+00', '{
+INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-10 05:41:40.808856+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -6820,7 +6816,13 @@ INSERT INTO public.talma_schema VALUES ('export', 1, '2027-01-10 03:18:34.30035+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1, '2027-01-10 03:18:34.409542+00', '{
+INSERT INTO public.talma_schema VALUES ('invoice java.lang.String', 1, '2027-01-10 05:41:40.842463+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1, '2027-01-10 05:41:41.344923+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -6837,13 +6839,13 @@ INSERT INTO public.talma_schema VALUES ('invoice dev.talma.workflow.Failure', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('export java.lang.String', 1, '2027-01-10 03:18:34.589083+00', '{
+INSERT INTO public.talma_schema VALUES ('export java.lang.String', 1, '2027-01-10 05:41:41.83812+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-10 03:18:34.888201+00', '{
+INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-10 05:41:42.71099+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -7628,13 +7630,13 @@ INSERT INTO public.talma_schema VALUES ('booking', 1, '2027-01-10 03:18:34.88820
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('booking java.lang.String', 1, '2027-01-10 03:18:34.904227+00', '{
+INSERT INTO public.talma_schema VALUES ('booking java.lang.String', 1, '2027-01-10 05:41:42.898957+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1, '2027-01-10 03:18:35.027634+00', '{
+INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1, '2027-01-10 05:41:43.187052+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -7651,7 +7653,7 @@ INSERT INTO public.talma_schema VALUES ('booking dev.talma.workflow.Failure', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-10 03:18:35.361129+00', '{
+INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-10 05:41:44.292045+00', '{
   "state" : "StateAndData",
   "messages" : "Seat",
   "types" : {
@@ -7667,7 +7669,7 @@ INSERT INTO public.talma_schema VALUES ('seat', 1, '2027-01-10 03:18:35.361129+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-10 03:18:35.386883+00', '{
+INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-10 05:41:44.337394+00', '{
   "state" : "int",
   "messages" : "Till",
   "types" : {
@@ -7696,7 +7698,7 @@ INSERT INTO public.talma_schema VALUES ('till', 1, '2027-01-10 03:18:35.386883+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('wishes', 1, '2027-01-10 03:18:35.409401+00', '{
+INSERT INTO public.talma_schema VALUES ('wishes', 1, '2027-01-10 05:41:44.396275+00', '{
   "state" : "Wishes",
   "messages" : "Show",
   "types" : {
@@ -7715,7 +7717,7 @@ INSERT INTO public.talma_schema VALUES ('wishes', 1, '2027-01-10 03:18:35.409401
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-10 03:18:35.861472+00', '{
+INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-10 05:41:45.198894+00', '{
   "state" : "StateAndData",
   "messages" : "Rent",
   "types" : {
@@ -7735,7 +7737,7 @@ INSERT INTO public.talma_schema VALUES ('locker', 1, '2027-01-10 03:18:35.861472
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker-tenant', 1, '2027-01-10 03:18:35.893254+00', '{
+INSERT INTO public.talma_schema VALUES ('locker-tenant', 1, '2027-01-10 05:41:45.205407+00', '{
   "state" : "Tenant",
   "messages" : "Show",
   "types" : {
@@ -7751,7 +7753,7 @@ INSERT INTO public.talma_schema VALUES ('locker-tenant', 1, '2027-01-10 03:18:35
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker-fee', 1, '2027-01-10 03:18:35.915517+00', '{
+INSERT INTO public.talma_schema VALUES ('locker-fee', 1, '2027-01-10 05:41:45.21801+00', '{
   "state" : {
     "converted" : [ "Fee (Jackson)", "String" ]
   },
@@ -7765,7 +7767,7 @@ INSERT INTO public.talma_schema VALUES ('locker-fee', 1, '2027-01-10 03:18:35.91
   "older data keep their values" : true,
   "Fee stores cents" : true
 }');
-INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-10 03:18:36.064355+00', '{
+INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-10 05:41:45.463983+00', '{
   "state" : "Tenant",
   "messages" : "Show",
   "types" : {
@@ -7782,7 +7784,7 @@ INSERT INTO public.talma_schema VALUES ('locker-tenant', 2, '2027-01-10 03:18:36
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-10 03:18:36.182341+00', '{
+INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-10 05:41:45.602468+00', '{
   "state" : "int",
   "messages" : "Vault",
   "types" : {
@@ -7824,7 +7826,798 @@ INSERT INTO public.talma_schema VALUES ('vault', 1, '2027-01-10 03:18:36.182341+
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-10 03:18:36.640934+00', '{
+INSERT INTO public.talma_schema VALUES ('deposit java.lang.String', 1, '2027-01-10 05:41:46.224705+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-10 05:41:46.276944+00', '{
+  "state" : "Progress",
+  "messages" : "Command",
+  "types" : {
+    "Progress" : {
+      "fields" : {
+        "id" : "String",
+        "trace" : {
+          "map" : [ "String", "String" ]
+        },
+        "status" : "WorkflowStatus",
+        "pending" : {
+          "optional" : "Pending"
+        },
+        "isCancelled" : "boolean",
+        "restarts" : "Restarts",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "frontier" : {
+          "optional" : "Frontier"
+        },
+        "extras" : {
+          "optional" : "Extras"
+        },
+        "ended" : {
+          "optional" : "Instant"
+        },
+        "tied" : {
+          "optional" : "String"
+        },
+        "starters" : {
+          "optional" : "Ties"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        },
+        "callers" : {
+          "optional" : "SignalCallers"
+        }
+      }
+    },
+    "Command" : {
+      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
+    },
+    "WorkflowStatus" : {
+      "fields" : {
+        "phase" : "Phase",
+        "detail" : "String",
+        "until" : {
+          "optional" : "Instant"
+        }
+      }
+    },
+    "Pending" : {
+      "fields" : {
+        "call" : "StoredCall",
+        "key" : "String",
+        "until" : {
+          "optional" : "Instant"
+        },
+        "attempts" : "int",
+        "failure" : {
+          "optional" : "Failure"
+        },
+        "refusals" : {
+          "map" : [ "String", "int" ]
+        },
+        "since" : {
+          "optional" : "Instant"
+        },
+        "halt" : {
+          "optional" : "Halt"
+        },
+        "exhaustion" : {
+          "optional" : "Exhaustion"
+        },
+        "join" : {
+          "optional" : "JoinCondition"
+        }
+      }
+    },
+    "Restarts" : {
+      "fields" : {
+        "count" : "int",
+        "size" : "long"
+      }
+    },
+    "Recipient" : {
+      "parts" : [ "Parent", "Starter" ]
+    },
+    "Encoded" : {
+      "fields" : {
+        "type" : "String",
+        "json" : "String"
+      }
+    },
+    "Frontier" : {
+      "fields" : {
+        "place" : "long",
+        "next" : "Next",
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "isCancelledStuck" : "boolean",
+        "begun" : {
+          "optional" : "Begun"
+        }
+      }
+    },
+    "Extras" : {
+      "fields" : {
+        "own" : {
+          "optional" : "WorkflowStatus"
+        },
+        "branches" : {
+          "map" : [ "String", "Stored" ]
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "checkpoints" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "ticket" : {
+          "optional" : "String"
+        },
+        "permit" : {
+          "optional" : "Permit"
+        },
+        "bug" : {
+          "optional" : "Failure"
+        },
+        "lineage" : "Lineage",
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "cancels" : {
+          "optional" : "Cancels"
+        },
+        "deadlock" : {
+          "optional" : "String"
+        },
+        "child" : {
+          "optional" : "String"
+        },
+        "uncompensated" : {
+          "optional" : "String"
+        },
+        "legacyCalls" : {
+          "optional" : "long"
+        },
+        "parkedSignals" : {
+          "list" : "int"
+        },
+        "abandoned" : {
+          "optional" : "Abandoned"
+        }
+      }
+    },
+    "Ties" : {
+      "fields" : {
+        "parents" : {
+          "map" : [ "String", "String" ]
+        },
+        "holders" : {
+          "map" : [ "String", "String" ]
+        },
+        "told" : {
+          "list" : "Starter"
+        },
+        "lives" : {
+          "map" : [ "String", "Life" ]
+        }
+      }
+    },
+    "Remains" : {
+      "fields" : {
+        "hasPivot" : "boolean",
+        "hasUndos" : "boolean",
+        "isDoubtful" : "boolean",
+        "running" : {
+          "list" : "String"
+        },
+        "differsByTime" : {
+          "optional" : "boolean"
+        }
+      }
+    },
+    "SignalCallers" : {
+      "fields" : {
+        "first" : "int",
+        "retried" : {
+          "list" : "Signal"
+        }
+      }
+    },
+    "Start" : {
+      "fields" : {
+        "input" : "Encoded",
+        "id" : {
+          "optional" : "String"
+        },
+        "caller" : {
+          "optional" : "Caller"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Deliver" : {
+      "fields" : {
+        "id" : "String",
+        "messageClass" : "String",
+        "message" : "Encoded",
+        "sent" : {
+          "optional" : "Instant"
+        },
+        "isFromActor" : "boolean",
+        "isUnread" : "boolean",
+        "caller" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "Answer"
+    },
+    "Cancel" : {
+      "fields" : {
+        "isFromActor" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "Abandon" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "SkipUndo" : {
+      "fields" : {
+        "undo" : "String",
+        "id" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "RetryNow" : {
+      "fields" : { },
+      "reply" : "Answer"
+    },
+    "ForkAs" : {
+      "fields" : {
+        "name" : "String",
+        "step" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Rerun" : {
+      "fields" : {
+        "id" : "String",
+        "fork" : {
+          "optional" : "ForkAs"
+        },
+        "isOverride" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "StartOver" : {
+      "fields" : {
+        "name" : "String",
+        "id" : "String",
+        "isConfirmed" : "boolean"
+      },
+      "reply" : "Answer"
+    },
+    "ShowCause" : {
+      "fields" : { },
+      "reply" : {
+        "optional" : "Pending"
+      }
+    },
+    "ShowValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : {
+        "optional" : "Encoded"
+      }
+    },
+    "ShowCancellation" : {
+      "fields" : { },
+      "reply" : "Cancellation"
+    },
+    "Show" : {
+      "fields" : { },
+      "reply" : "WorkflowStatus"
+    },
+    "AwaitEnd" : {
+      "fields" : { },
+      "reply" : "End"
+    },
+    "ShowPivot" : {
+      "fields" : {
+        "parent" : {
+          "optional" : "Parent"
+        }
+      },
+      "reply" : "Standing"
+    },
+    "ShowBlockers" : {
+      "fields" : { },
+      "reply" : "Blockers"
+    },
+    "Deadlock" : {
+      "fields" : {
+        "advice" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Launch" : {
+      "fields" : {
+        "input" : "Encoded",
+        "starter" : {
+          "optional" : "Recipient"
+        },
+        "life" : {
+          "optional" : "Life"
+        }
+      }
+    },
+    "Watch" : {
+      "fields" : {
+        "parent" : "Recipient",
+        "isStored" : "boolean"
+      }
+    },
+    "Ended" : {
+      "fields" : {
+        "key" : "String",
+        "end" : "End"
+      }
+    },
+    "Reserve" : {
+      "fields" : {
+        "origin" : "String"
+      },
+      "reply" : "Answer"
+    },
+    "Inherit" : {
+      "fields" : {
+        "entry" : "Entry"
+      }
+    },
+    "Forked" : {
+      "fields" : {
+        "id" : "String",
+        "lineage" : "Lineage",
+        "recipients" : {
+          "list" : "Recipient"
+        },
+        "ties" : {
+          "optional" : "Ties"
+        }
+      }
+    },
+    "WakeBranches" : {
+      "fields" : { }
+    },
+    "Overdue" : {
+      "fields" : { }
+    },
+    "Wake" : {
+      "fields" : { }
+    },
+    "TellAgain" : {
+      "fields" : { }
+    },
+    "Expire" : {
+      "fields" : { }
+    },
+    "Admit" : {
+      "fields" : { },
+      "reply" : "Done"
+    },
+    "StepEnded" : {
+      "fields" : {
+        "id" : "String",
+        "entries" : {
+          "list" : "Entry"
+        },
+        "published" : {
+          "optional" : "Encoded"
+        },
+        "failed" : {
+          "optional" : "Pending"
+        }
+      },
+      "reply" : "Done"
+    },
+    "StepRuns" : {
+      "fields" : {
+        "id" : "String"
+      },
+      "reply" : "StepOrder"
+    },
+    "NeedsPermit" : {
+      "fields" : {
+        "ticket" : "String",
+        "isOffer" : "boolean",
+        "limit" : {
+          "optional" : "String"
+        }
+      },
+      "reply" : "boolean"
+    },
+    "StoreValue" : {
+      "fields" : {
+        "step" : {
+          "optional" : "String"
+        },
+        "value" : "Encoded"
+      },
+      "reply" : "Done"
+    },
+    "Fetched" : {
+      "fields" : {
+        "message" : "Deliver"
+      },
+      "reply" : "Done"
+    },
+    "Look" : {
+      "fields" : { }
+    },
+    "RunEnded" : {
+      "fields" : {
+        "run" : "long"
+      }
+    },
+    "FreeThread" : {
+      "fields" : { }
+    },
+    "Phase" : {
+      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
+    },
+    "StoredCall" : {
+      "fields" : {
+        "kind" : "StoredKind",
+        "name" : "String",
+        "isJoin" : "boolean"
+      }
+    },
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    },
+    "Halt" : {
+      "fields" : {
+        "key" : "String",
+        "starts" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Exhaustion" : {
+      "fields" : {
+        "key" : "String",
+        "time" : "Instant"
+      }
+    },
+    "JoinCondition" : {
+      "fields" : {
+        "key" : "String",
+        "since" : {
+          "optional" : "Instant"
+        },
+        "entries" : "int",
+        "endsAtFailure" : "boolean",
+        "onlyEnd" : {
+          "optional" : "String"
+        }
+      }
+    },
+    "Parent" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "key" : "String"
+      }
+    },
+    "Starter" : {
+      "fields" : {
+        "actor" : "ActorId",
+        "before" : "String",
+        "after" : "String"
+      }
+    },
+    "Next" : {
+      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
+    },
+    "Finishing" : {
+      "fields" : {
+        "id" : "String",
+        "until" : "Instant",
+        "isExtended" : "boolean",
+        "isCancelled" : "boolean"
+      }
+    },
+    "Begun" : {
+      "fields" : {
+        "place" : "long",
+        "call" : "StoredCall"
+      }
+    },
+    "Stored" : {
+      "fields" : {
+        "pending" : "Pending",
+        "next" : "Next",
+        "pause" : {
+          "optional" : "WorkflowStatus"
+        },
+        "finishing" : {
+          "optional" : "Finishing"
+        },
+        "wanted" : {
+          "optional" : "Wanted"
+        },
+        "numbers" : {
+          "optional" : "String"
+        },
+        "wholeFailure" : {
+          "optional" : "int"
+        }
+      }
+    },
+    "Permit" : {
+      "fields" : {
+        "limit" : "String",
+        "ticket" : "String",
+        "serial" : "long"
+      }
+    },
+    "Lineage" : {
+      "fields" : {
+        "keys" : {
+          "map" : [ "String", "String" ]
+        },
+        "past" : {
+          "optional" : "Past"
+        },
+        "origin" : {
+          "optional" : "String"
+        },
+        "fork" : {
+          "optional" : "String"
+        },
+        "restart" : {
+          "optional" : "String"
+        },
+        "undone" : {
+          "map" : [ "String", "Undone" ]
+        },
+        "successor" : {
+          "optional" : "String"
+        },
+        "earlierOrigins" : {
+          "list" : "String"
+        }
+      }
+    },
+    "Wanted" : {
+      "fields" : {
+        "limit" : "String",
+        "key" : "long"
+      }
+    },
+    "Cancels" : {
+      "fields" : {
+        "byCaller" : "int",
+        "byDeadline" : "int",
+        "isForced" : "boolean"
+      }
+    },
+    "Abandoned" : {
+      "fields" : {
+        "id" : "String",
+        "calls" : {
+          "list" : "Pending"
+        }
+      }
+    },
+    "Life" : {
+      "fields" : {
+        "actor" : "String",
+        "id" : "String",
+        "erasures" : "long"
+      }
+    },
+    "Signal" : {
+      "fields" : {
+        "place" : "int",
+        "caller" : "String"
+      }
+    },
+    "Caller" : {
+      "fields" : {
+        "workflow" : "String",
+        "id" : "String",
+        "isParent" : "boolean",
+        "isRepeat" : "boolean",
+        "isSole" : "boolean"
+      }
+    },
+    "Answer" : {
+      "fields" : {
+        "reason" : {
+          "optional" : "Reason"
+        },
+        "refusal" : {
+          "optional" : "String"
+        },
+        "isTemporary" : "boolean"
+      }
+    },
+    "Cancellation" : {
+      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
+    },
+    "End" : {
+      "fields" : {
+        "status" : "WorkflowStatus",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "remains" : {
+          "optional" : "Remains"
+        }
+      }
+    },
+    "Standing" : {
+      "fields" : {
+        "isOpen" : "boolean",
+        "isPastPivot" : "boolean",
+        "children" : {
+          "list" : "String"
+        },
+        "hasPivot" : "boolean",
+        "isEnding" : "boolean",
+        "end" : {
+          "optional" : "End"
+        },
+        "undos" : {
+          "list" : "String"
+        },
+        "startsAfterPivot" : {
+          "list" : "String"
+        },
+        "parents" : {
+          "list" : "String"
+        },
+        "failed" : {
+          "list" : "String"
+        },
+        "leftovers" : {
+          "optional" : {
+            "list" : "String"
+          }
+        }
+      }
+    },
+    "Blockers" : {
+      "fields" : {
+        "workflows" : {
+          "list" : "String"
+        },
+        "permits" : {
+          "list" : "Wanted"
+        }
+      }
+    },
+    "Entry" : {
+      "fields" : {
+        "call" : "Call",
+        "value" : "Encoded",
+        "timing" : {
+          "optional" : "Timing"
+        },
+        "next" : {
+          "optional" : "Call"
+        }
+      }
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    },
+    "StepOrder" : {
+      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
+    },
+    "StoredKind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
+    },
+    "ActorId" : {
+      "fields" : {
+        "type" : "String",
+        "name" : "String"
+      }
+    },
+    "Past" : {
+      "fields" : {
+        "name" : "String",
+        "calls" : "long",
+        "changes" : {
+          "list" : "String"
+        },
+        "effects" : {
+          "map" : [ "String", "String" ]
+        },
+        "succeeded" : {
+          "list" : "String"
+        },
+        "undos" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "firstUses" : {
+          "map" : [ "String", "Instant" ]
+        },
+        "refusals" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "children" : {
+          "list" : "String"
+        },
+        "replies" : {
+          "map" : [ "String", "Encoded" ]
+        },
+        "inputs" : {
+          "map" : [ "String", "Basis" ]
+        },
+        "tied" : {
+          "optional" : {
+            "list" : "int"
+          }
+        }
+      }
+    },
+    "Undone" : {
+      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
+    },
+    "Reason" : {
+      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
+    },
+    "Call" : {
+      "fields" : {
+        "kind" : "Kind",
+        "name" : "String"
+      }
+    },
+    "Timing" : {
+      "fields" : {
+        "begin" : "long",
+        "millis" : "long",
+        "attempts" : "int"
+      }
+    },
+    "Basis" : {
+      "fields" : {
+        "before" : "long",
+        "result" : {
+          "optional" : "Encoded"
+        },
+        "untimed" : {
+          "optional" : "long"
+        }
+      }
+    },
+    "Kind" : {
+      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
+    }
+  }
+}');
+INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-10 05:41:46.305137+00', '{
   "state" : "int",
   "messages" : "Hold",
   "types" : {
@@ -7837,13 +8630,13 @@ INSERT INTO public.talma_schema VALUES ('deposit-bank', 1, '2027-01-10 03:18:36.
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit java.lang.String', 1, '2027-01-10 03:18:36.695049+00', '{
+INSERT INTO public.talma_schema VALUES ('label java.lang.String', 1, '2027-01-10 05:41:47.075549+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-10 03:18:36.705117+00', '{
+INSERT INTO public.talma_schema VALUES ('label', 1, '2027-01-10 05:41:47.138636+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -8628,798 +9421,13 @@ INSERT INTO public.talma_schema VALUES ('deposit', 1, '2027-01-10 03:18:36.70511
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('label', 1, '2027-01-10 03:18:37.130907+00', '{
-  "state" : "Progress",
-  "messages" : "Command",
-  "types" : {
-    "Progress" : {
-      "fields" : {
-        "id" : "String",
-        "trace" : {
-          "map" : [ "String", "String" ]
-        },
-        "status" : "WorkflowStatus",
-        "pending" : {
-          "optional" : "Pending"
-        },
-        "isCancelled" : "boolean",
-        "restarts" : "Restarts",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "frontier" : {
-          "optional" : "Frontier"
-        },
-        "extras" : {
-          "optional" : "Extras"
-        },
-        "ended" : {
-          "optional" : "Instant"
-        },
-        "tied" : {
-          "optional" : "String"
-        },
-        "starters" : {
-          "optional" : "Ties"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        },
-        "callers" : {
-          "optional" : "SignalCallers"
-        }
-      }
-    },
-    "Command" : {
-      "parts" : [ "Start", "Deliver", "Cancel", "Abandon", "SkipUndo", "RetryNow", "ForkAs", "Rerun", "StartOver", "ShowCause", "ShowValue", "ShowCancellation", "Show", "AwaitEnd", "ShowPivot", "ShowBlockers", "Deadlock", "Launch", "Watch", "Ended", "Reserve", "Inherit", "Forked", "WakeBranches", "Overdue", "Wake", "TellAgain", "Expire", "Admit", "StepEnded", "StepRuns", "NeedsPermit", "StoreValue", "Fetched", "Look", "RunEnded", "FreeThread" ]
-    },
-    "WorkflowStatus" : {
-      "fields" : {
-        "phase" : "Phase",
-        "detail" : "String",
-        "until" : {
-          "optional" : "Instant"
-        }
-      }
-    },
-    "Pending" : {
-      "fields" : {
-        "call" : "StoredCall",
-        "key" : "String",
-        "until" : {
-          "optional" : "Instant"
-        },
-        "attempts" : "int",
-        "failure" : {
-          "optional" : "Failure"
-        },
-        "refusals" : {
-          "map" : [ "String", "int" ]
-        },
-        "since" : {
-          "optional" : "Instant"
-        },
-        "halt" : {
-          "optional" : "Halt"
-        },
-        "exhaustion" : {
-          "optional" : "Exhaustion"
-        },
-        "join" : {
-          "optional" : "JoinCondition"
-        }
-      }
-    },
-    "Restarts" : {
-      "fields" : {
-        "count" : "int",
-        "size" : "long"
-      }
-    },
-    "Recipient" : {
-      "parts" : [ "Parent", "Starter" ]
-    },
-    "Encoded" : {
-      "fields" : {
-        "type" : "String",
-        "json" : "String"
-      }
-    },
-    "Frontier" : {
-      "fields" : {
-        "place" : "long",
-        "next" : "Next",
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "isCancelledStuck" : "boolean",
-        "begun" : {
-          "optional" : "Begun"
-        }
-      }
-    },
-    "Extras" : {
-      "fields" : {
-        "own" : {
-          "optional" : "WorkflowStatus"
-        },
-        "branches" : {
-          "map" : [ "String", "Stored" ]
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "checkpoints" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "ticket" : {
-          "optional" : "String"
-        },
-        "permit" : {
-          "optional" : "Permit"
-        },
-        "bug" : {
-          "optional" : "Failure"
-        },
-        "lineage" : "Lineage",
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "cancels" : {
-          "optional" : "Cancels"
-        },
-        "deadlock" : {
-          "optional" : "String"
-        },
-        "child" : {
-          "optional" : "String"
-        },
-        "uncompensated" : {
-          "optional" : "String"
-        },
-        "legacyCalls" : {
-          "optional" : "long"
-        },
-        "parkedSignals" : {
-          "list" : "int"
-        },
-        "abandoned" : {
-          "optional" : "Abandoned"
-        }
-      }
-    },
-    "Ties" : {
-      "fields" : {
-        "parents" : {
-          "map" : [ "String", "String" ]
-        },
-        "holders" : {
-          "map" : [ "String", "String" ]
-        },
-        "told" : {
-          "list" : "Starter"
-        },
-        "lives" : {
-          "map" : [ "String", "Life" ]
-        }
-      }
-    },
-    "Remains" : {
-      "fields" : {
-        "hasPivot" : "boolean",
-        "hasUndos" : "boolean",
-        "isDoubtful" : "boolean",
-        "running" : {
-          "list" : "String"
-        },
-        "differsByTime" : {
-          "optional" : "boolean"
-        }
-      }
-    },
-    "SignalCallers" : {
-      "fields" : {
-        "first" : "int",
-        "retried" : {
-          "list" : "Signal"
-        }
-      }
-    },
-    "Start" : {
-      "fields" : {
-        "input" : "Encoded",
-        "id" : {
-          "optional" : "String"
-        },
-        "caller" : {
-          "optional" : "Caller"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Deliver" : {
-      "fields" : {
-        "id" : "String",
-        "messageClass" : "String",
-        "message" : "Encoded",
-        "sent" : {
-          "optional" : "Instant"
-        },
-        "isFromActor" : "boolean",
-        "isUnread" : "boolean",
-        "caller" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "Answer"
-    },
-    "Cancel" : {
-      "fields" : {
-        "isFromActor" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "Abandon" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "SkipUndo" : {
-      "fields" : {
-        "undo" : "String",
-        "id" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "RetryNow" : {
-      "fields" : { },
-      "reply" : "Answer"
-    },
-    "ForkAs" : {
-      "fields" : {
-        "name" : "String",
-        "step" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Rerun" : {
-      "fields" : {
-        "id" : "String",
-        "fork" : {
-          "optional" : "ForkAs"
-        },
-        "isOverride" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "StartOver" : {
-      "fields" : {
-        "name" : "String",
-        "id" : "String",
-        "isConfirmed" : "boolean"
-      },
-      "reply" : "Answer"
-    },
-    "ShowCause" : {
-      "fields" : { },
-      "reply" : {
-        "optional" : "Pending"
-      }
-    },
-    "ShowValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : {
-        "optional" : "Encoded"
-      }
-    },
-    "ShowCancellation" : {
-      "fields" : { },
-      "reply" : "Cancellation"
-    },
-    "Show" : {
-      "fields" : { },
-      "reply" : "WorkflowStatus"
-    },
-    "AwaitEnd" : {
-      "fields" : { },
-      "reply" : "End"
-    },
-    "ShowPivot" : {
-      "fields" : {
-        "parent" : {
-          "optional" : "Parent"
-        }
-      },
-      "reply" : "Standing"
-    },
-    "ShowBlockers" : {
-      "fields" : { },
-      "reply" : "Blockers"
-    },
-    "Deadlock" : {
-      "fields" : {
-        "advice" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Launch" : {
-      "fields" : {
-        "input" : "Encoded",
-        "starter" : {
-          "optional" : "Recipient"
-        },
-        "life" : {
-          "optional" : "Life"
-        }
-      }
-    },
-    "Watch" : {
-      "fields" : {
-        "parent" : "Recipient",
-        "isStored" : "boolean"
-      }
-    },
-    "Ended" : {
-      "fields" : {
-        "key" : "String",
-        "end" : "End"
-      }
-    },
-    "Reserve" : {
-      "fields" : {
-        "origin" : "String"
-      },
-      "reply" : "Answer"
-    },
-    "Inherit" : {
-      "fields" : {
-        "entry" : "Entry"
-      }
-    },
-    "Forked" : {
-      "fields" : {
-        "id" : "String",
-        "lineage" : "Lineage",
-        "recipients" : {
-          "list" : "Recipient"
-        },
-        "ties" : {
-          "optional" : "Ties"
-        }
-      }
-    },
-    "WakeBranches" : {
-      "fields" : { }
-    },
-    "Overdue" : {
-      "fields" : { }
-    },
-    "Wake" : {
-      "fields" : { }
-    },
-    "TellAgain" : {
-      "fields" : { }
-    },
-    "Expire" : {
-      "fields" : { }
-    },
-    "Admit" : {
-      "fields" : { },
-      "reply" : "Done"
-    },
-    "StepEnded" : {
-      "fields" : {
-        "id" : "String",
-        "entries" : {
-          "list" : "Entry"
-        },
-        "published" : {
-          "optional" : "Encoded"
-        },
-        "failed" : {
-          "optional" : "Pending"
-        }
-      },
-      "reply" : "Done"
-    },
-    "StepRuns" : {
-      "fields" : {
-        "id" : "String"
-      },
-      "reply" : "StepOrder"
-    },
-    "NeedsPermit" : {
-      "fields" : {
-        "ticket" : "String",
-        "isOffer" : "boolean",
-        "limit" : {
-          "optional" : "String"
-        }
-      },
-      "reply" : "boolean"
-    },
-    "StoreValue" : {
-      "fields" : {
-        "step" : {
-          "optional" : "String"
-        },
-        "value" : "Encoded"
-      },
-      "reply" : "Done"
-    },
-    "Fetched" : {
-      "fields" : {
-        "message" : "Deliver"
-      },
-      "reply" : "Done"
-    },
-    "Look" : {
-      "fields" : { }
-    },
-    "RunEnded" : {
-      "fields" : {
-        "run" : "long"
-      }
-    },
-    "FreeThread" : {
-      "fields" : { }
-    },
-    "Phase" : {
-      "constants" : [ "NOT_STARTED", "RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED" ]
-    },
-    "StoredCall" : {
-      "fields" : {
-        "kind" : "StoredKind",
-        "name" : "String",
-        "isJoin" : "boolean"
-      }
-    },
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    },
-    "Halt" : {
-      "fields" : {
-        "key" : "String",
-        "starts" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Exhaustion" : {
-      "fields" : {
-        "key" : "String",
-        "time" : "Instant"
-      }
-    },
-    "JoinCondition" : {
-      "fields" : {
-        "key" : "String",
-        "since" : {
-          "optional" : "Instant"
-        },
-        "entries" : "int",
-        "endsAtFailure" : "boolean",
-        "onlyEnd" : {
-          "optional" : "String"
-        }
-      }
-    },
-    "Parent" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "key" : "String"
-      }
-    },
-    "Starter" : {
-      "fields" : {
-        "actor" : "ActorId",
-        "before" : "String",
-        "after" : "String"
-      }
-    },
-    "Next" : {
-      "constants" : [ "NOT_BEGUN", "BEGUN", "UNKNOWN" ]
-    },
-    "Finishing" : {
-      "fields" : {
-        "id" : "String",
-        "until" : "Instant",
-        "isExtended" : "boolean",
-        "isCancelled" : "boolean"
-      }
-    },
-    "Begun" : {
-      "fields" : {
-        "place" : "long",
-        "call" : "StoredCall"
-      }
-    },
-    "Stored" : {
-      "fields" : {
-        "pending" : "Pending",
-        "next" : "Next",
-        "pause" : {
-          "optional" : "WorkflowStatus"
-        },
-        "finishing" : {
-          "optional" : "Finishing"
-        },
-        "wanted" : {
-          "optional" : "Wanted"
-        },
-        "numbers" : {
-          "optional" : "String"
-        },
-        "wholeFailure" : {
-          "optional" : "int"
-        }
-      }
-    },
-    "Permit" : {
-      "fields" : {
-        "limit" : "String",
-        "ticket" : "String",
-        "serial" : "long"
-      }
-    },
-    "Lineage" : {
-      "fields" : {
-        "keys" : {
-          "map" : [ "String", "String" ]
-        },
-        "past" : {
-          "optional" : "Past"
-        },
-        "origin" : {
-          "optional" : "String"
-        },
-        "fork" : {
-          "optional" : "String"
-        },
-        "restart" : {
-          "optional" : "String"
-        },
-        "undone" : {
-          "map" : [ "String", "Undone" ]
-        },
-        "successor" : {
-          "optional" : "String"
-        },
-        "earlierOrigins" : {
-          "list" : "String"
-        }
-      }
-    },
-    "Wanted" : {
-      "fields" : {
-        "limit" : "String",
-        "key" : "long"
-      }
-    },
-    "Cancels" : {
-      "fields" : {
-        "byCaller" : "int",
-        "byDeadline" : "int",
-        "isForced" : "boolean"
-      }
-    },
-    "Abandoned" : {
-      "fields" : {
-        "id" : "String",
-        "calls" : {
-          "list" : "Pending"
-        }
-      }
-    },
-    "Life" : {
-      "fields" : {
-        "actor" : "String",
-        "id" : "String",
-        "erasures" : "long"
-      }
-    },
-    "Signal" : {
-      "fields" : {
-        "place" : "int",
-        "caller" : "String"
-      }
-    },
-    "Caller" : {
-      "fields" : {
-        "workflow" : "String",
-        "id" : "String",
-        "isParent" : "boolean",
-        "isRepeat" : "boolean",
-        "isSole" : "boolean"
-      }
-    },
-    "Answer" : {
-      "fields" : {
-        "reason" : {
-          "optional" : "Reason"
-        },
-        "refusal" : {
-          "optional" : "String"
-        },
-        "isTemporary" : "boolean"
-      }
-    },
-    "Cancellation" : {
-      "constants" : [ "CANCELLED", "PENDING", "TOO_LATE", "SWALLOWED" ]
-    },
-    "End" : {
-      "fields" : {
-        "status" : "WorkflowStatus",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "remains" : {
-          "optional" : "Remains"
-        }
-      }
-    },
-    "Standing" : {
-      "fields" : {
-        "isOpen" : "boolean",
-        "isPastPivot" : "boolean",
-        "children" : {
-          "list" : "String"
-        },
-        "hasPivot" : "boolean",
-        "isEnding" : "boolean",
-        "end" : {
-          "optional" : "End"
-        },
-        "undos" : {
-          "list" : "String"
-        },
-        "startsAfterPivot" : {
-          "list" : "String"
-        },
-        "parents" : {
-          "list" : "String"
-        },
-        "failed" : {
-          "list" : "String"
-        },
-        "leftovers" : {
-          "optional" : {
-            "list" : "String"
-          }
-        }
-      }
-    },
-    "Blockers" : {
-      "fields" : {
-        "workflows" : {
-          "list" : "String"
-        },
-        "permits" : {
-          "list" : "Wanted"
-        }
-      }
-    },
-    "Entry" : {
-      "fields" : {
-        "call" : "Call",
-        "value" : "Encoded",
-        "timing" : {
-          "optional" : "Timing"
-        },
-        "next" : {
-          "optional" : "Call"
-        }
-      }
-    },
-    "Done" : {
-      "constants" : [ "DONE" ]
-    },
-    "StepOrder" : {
-      "constants" : [ "CONTINUE", "CANCEL", "INTERRUPT", "KILL" ]
-    },
-    "StoredKind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO" ]
-    },
-    "ActorId" : {
-      "fields" : {
-        "type" : "String",
-        "name" : "String"
-      }
-    },
-    "Past" : {
-      "fields" : {
-        "name" : "String",
-        "calls" : "long",
-        "changes" : {
-          "list" : "String"
-        },
-        "effects" : {
-          "map" : [ "String", "String" ]
-        },
-        "succeeded" : {
-          "list" : "String"
-        },
-        "undos" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "firstUses" : {
-          "map" : [ "String", "Instant" ]
-        },
-        "refusals" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "children" : {
-          "list" : "String"
-        },
-        "replies" : {
-          "map" : [ "String", "Encoded" ]
-        },
-        "inputs" : {
-          "map" : [ "String", "Basis" ]
-        },
-        "tied" : {
-          "optional" : {
-            "list" : "int"
-          }
-        }
-      }
-    },
-    "Undone" : {
-      "constants" : [ "UNDECLARED", "NO", "YES", "SKIPPED" ]
-    },
-    "Reason" : {
-      "constants" : [ "NOT_STARTED", "TOO_LATE", "JOURNAL_FULL" ]
-    },
-    "Call" : {
-      "fields" : {
-        "kind" : "Kind",
-        "name" : "String"
-      }
-    },
-    "Timing" : {
-      "fields" : {
-        "begin" : "long",
-        "millis" : "long",
-        "attempts" : "int"
-      }
-    },
-    "Basis" : {
-      "fields" : {
-        "before" : "long",
-        "result" : {
-          "optional" : "Encoded"
-        },
-        "untimed" : {
-          "optional" : "long"
-        }
-      }
-    },
-    "Kind" : {
-      "constants" : [ "INPUT", "MESSAGE", "ENDED", "STEP", "ASK", "START", "SLEEP", "RECEIVE", "AWAIT", "CHANGED", "ADD_UNDO", "THROW", "UNDO", "ASYNC", "JOIN", "CANCEL" ]
-    }
-  }
-}');
-INSERT INTO public.talma_schema VALUES ('label java.lang.String', 1, '2027-01-10 03:18:37.170745+00', '{
+INSERT INTO public.talma_schema VALUES ('claim java.lang.String', 1, '2027-01-10 05:41:47.895433+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('insurer', 1, '2027-01-10 03:18:37.575559+00', '{
+INSERT INTO public.talma_schema VALUES ('insurer', 1, '2027-01-10 05:41:47.954828+00', '{
   "state" : "int",
   "messages" : "Review",
   "types" : {
@@ -9429,7 +9437,7 @@ INSERT INTO public.talma_schema VALUES ('insurer', 1, '2027-01-10 03:18:37.57555
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('claim', 1, '2027-01-10 03:18:37.609615+00', '{
+INSERT INTO public.talma_schema VALUES ('claim', 1, '2027-01-10 05:41:48.029062+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -10214,13 +10222,7 @@ INSERT INTO public.talma_schema VALUES ('claim', 1, '2027-01-10 03:18:37.609615+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('claim java.lang.String', 1, '2027-01-10 03:18:37.654664+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('claim dev.talma.workflow.Failure', 1, '2027-01-10 03:18:37.834999+00', '{
+INSERT INTO public.talma_schema VALUES ('claim dev.talma.workflow.Failure', 1, '2027-01-10 05:41:48.388071+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -10237,7 +10239,7 @@ INSERT INTO public.talma_schema VALUES ('claim dev.talma.workflow.Failure', 1, '
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('terminal', 1, '2027-01-10 03:18:38.145316+00', '{
+INSERT INTO public.talma_schema VALUES ('terminal', 1, '2027-01-10 05:41:48.804179+00', '{
   "state" : "int",
   "messages" : "Payment",
   "types" : {
@@ -10247,7 +10249,7 @@ INSERT INTO public.talma_schema VALUES ('terminal', 1, '2027-01-10 03:18:38.1453
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('cellar', 1, '2027-01-10 03:18:38.367508+00', '{
+INSERT INTO public.talma_schema VALUES ('cellar', 1, '2027-01-10 05:41:49.179616+00', '{
   "state" : "Stock",
   "messages" : "Show",
   "types" : {
@@ -10287,7 +10289,7 @@ INSERT INTO public.talma_schema VALUES ('cellar', 1, '2027-01-10 03:18:38.367508
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('pantry', 1, '2027-01-10 03:18:38.371504+00', '{
+INSERT INTO public.talma_schema VALUES ('pantry', 1, '2027-01-10 05:41:49.264195+00', '{
   "state" : "Stock",
   "messages" : "Fill",
   "types" : {
@@ -10329,7 +10331,7 @@ INSERT INTO public.talma_schema VALUES ('pantry', 1, '2027-01-10 03:18:38.371504
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-renamed', 1, '2027-01-10 03:18:38.815781+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-renamed', 1, '2027-01-10 05:41:49.796504+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10344,23 +10346,7 @@ INSERT INTO public.talma_schema VALUES ('purse-renamed', 1, '2027-01-10 03:18:38
   "Purse stores cents" : true,
   "Purse stores uses" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-computed', 1, '2027-01-10 03:18:38.834983+00', '{
-  "state" : {
-    "converted" : [ "Purse (Jackson)", "String" ]
-  },
-  "messages" : "Show",
-  "types" : {
-    "Show" : {
-      "fields" : { },
-      "reply" : "String"
-    }
-  },
-  "older data keep their values" : true,
-  "Purse stores cents" : true,
-  "Purse stores uses" : true,
-  "Purse computes euros" : true
-}');
-INSERT INTO public.talma_schema VALUES ('purse-ordered', 1, '2027-01-10 03:18:38.849499+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 1, '2027-01-10 05:41:49.815901+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10376,13 +10362,23 @@ INSERT INTO public.talma_schema VALUES ('purse-ordered', 1, '2027-01-10 03:18:38
   "Purse stores fax" : true,
   "Purse stores uses" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order java.time.Instant', 1, '2027-01-10 03:18:45.847878+00', '{
-  "state" : "Instant",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
+INSERT INTO public.talma_schema VALUES ('purse-computed', 1, '2027-01-10 05:41:49.83861+00', '{
+  "state" : {
+    "converted" : [ "Purse (Jackson)", "String" ]
+  },
+  "messages" : "Show",
+  "types" : {
+    "Show" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true,
+  "Purse stores cents" : true,
+  "Purse stores uses" : true,
+  "Purse computes euros" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-hidden', 1, '2027-01-10 03:18:38.893247+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-hidden', 1, '2027-01-10 05:41:49.88375+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10397,7 +10393,7 @@ INSERT INTO public.talma_schema VALUES ('purse-hidden', 1, '2027-01-10 03:18:38.
   "Purse stores pin" : true,
   "Purse stores uses" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-renamed', 2, '2027-01-10 03:18:39.358286+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-renamed', 2, '2027-01-10 05:41:50.412119+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10413,7 +10409,7 @@ INSERT INTO public.talma_schema VALUES ('purse-renamed', 2, '2027-01-10 03:18:39
   "Purse stores uses" : true,
   "Purse reads cents as balance" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-ordered', 2, '2027-01-10 03:18:39.408831+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 2, '2027-01-10 05:41:50.430019+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10428,7 +10424,7 @@ INSERT INTO public.talma_schema VALUES ('purse-ordered', 2, '2027-01-10 03:18:39
   "Purse stores cents" : true,
   "Purse stores uses" : true
 }');
-INSERT INTO public.talma_schema VALUES ('purse-ordered', 3, '2027-01-10 03:18:39.8894+00', '{
+INSERT INTO public.talma_schema VALUES ('purse-ordered', 3, '2027-01-10 05:41:50.894981+00', '{
   "state" : {
     "converted" : [ "Purse (Jackson)", "String" ]
   },
@@ -10444,7 +10440,29 @@ INSERT INTO public.talma_schema VALUES ('purse-ordered', 3, '2027-01-10 03:18:39
   "Purse stores mail" : true,
   "Purse stores uses" : true
 }');
-INSERT INTO public.talma_schema VALUES ('subscription', 1, '2027-01-10 03:18:40.141216+00', '{
+INSERT INTO public.talma_schema VALUES ('subscription-account', 1, '2027-01-10 05:41:51.472256+00', '{
+  "state" : "long",
+  "messages" : "Account",
+  "types" : {
+    "Account" : {
+      "parts" : [ "Book", "Bill" ]
+    },
+    "Book" : {
+      "fields" : {
+        "price" : {
+          "converted" : [ "Price", "long" ]
+        }
+      },
+      "reply" : "long"
+    },
+    "Bill" : {
+      "fields" : { },
+      "reply" : "String"
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('subscription', 1, '2027-01-10 05:41:51.551933+00', '{
   "state" : "StateAndData",
   "messages" : "Plan",
   "types" : {
@@ -10473,29 +10491,7 @@ INSERT INTO public.talma_schema VALUES ('subscription', 1, '2027-01-10 03:18:40.
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('subscription-account', 1, '2027-01-10 03:18:40.199561+00', '{
-  "state" : "long",
-  "messages" : "Account",
-  "types" : {
-    "Account" : {
-      "parts" : [ "Book", "Bill" ]
-    },
-    "Book" : {
-      "fields" : {
-        "price" : {
-          "converted" : [ "Price", "long" ]
-        }
-      },
-      "reply" : "long"
-    },
-    "Bill" : {
-      "fields" : { },
-      "reply" : "String"
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('subscription-billing', 1, '2027-01-10 03:18:40.227764+00', '{
+INSERT INTO public.talma_schema VALUES ('subscription-billing', 1, '2027-01-10 05:41:51.600718+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -11280,19 +11276,29 @@ INSERT INTO public.talma_schema VALUES ('subscription-billing', 1, '2027-01-10 0
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('subscription-billing java.lang.String', 1, '2027-01-10 03:18:40.316398+00', '{
+INSERT INTO public.talma_schema VALUES ('subscription-billing java.lang.String', 1, '2027-01-10 05:41:51.788592+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment java.lang.String', 1, '2027-01-10 03:18:40.888295+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
+INSERT INTO public.talma_schema VALUES ('refund', 1, '2027-01-10 05:41:52.752635+00', '{
+  "state" : "int",
+  "messages" : "Refund",
+  "types" : {
+    "Refund" : {
+      "fields" : {
+        "item" : "String"
+      },
+      "reply" : "Done"
+    },
+    "Done" : {
+      "constants" : [ "DONE" ]
+    }
+  },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-10 03:18:40.907512+00', '{
+INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-10 05:41:53.154076+00', '{
   "state" : "int",
   "messages" : "Basket",
   "types" : {
@@ -11348,7 +11354,13 @@ INSERT INTO public.talma_schema VALUES ('basket', 1, '2027-01-10 03:18:40.907512
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-10 03:18:40.938058+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment java.lang.String', 1, '2027-01-10 05:41:53.196486+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-10 05:41:53.394673+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -12133,7 +12145,7 @@ INSERT INTO public.talma_schema VALUES ('shipment', 1, '2027-01-10 03:18:40.9380
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<java.lang.String>', 1, '2027-01-10 03:18:41.062034+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<java.lang.String>', 1, '2027-01-10 05:41:53.666546+00', '{
   "state" : "Outcome",
   "messages" : "String",
   "types" : {
@@ -12161,7 +12173,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Outcome<jav
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1, '2027-01-10 03:18:41.650418+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1, '2027-01-10 05:41:54.526833+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -12178,7 +12190,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.workflow.Failure', 1
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Paid', 1, '2027-01-10 03:18:41.95396+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Paid', 1, '2027-01-10 05:41:54.801747+00', '{
   "state" : "Paid",
   "messages" : "String",
   "types" : {
@@ -12190,7 +12202,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Pa
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go', 1, '2027-01-10 03:18:42.015158+00', '{
+INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go', 1, '2027-01-10 05:41:54.878002+00', '{
   "state" : "Go",
   "messages" : "String",
   "types" : {
@@ -12200,7 +12212,7 @@ INSERT INTO public.talma_schema VALUES ('shipment dev.talma.upgrade.Shipments$Go
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-10 03:18:42.611946+00', '{
+INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-10 05:41:56.139653+00', '{
   "state" : "Moved",
   "messages" : "String",
   "types" : {
@@ -12212,7 +12224,7 @@ INSERT INTO public.talma_schema VALUES ('parcel events', 1, '2027-01-10 03:18:42
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-10 03:18:42.630428+00', '{
+INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-10 05:41:56.198603+00', '{
   "state" : "State",
   "messages" : "Parcel",
   "types" : {
@@ -12271,7 +12283,7 @@ INSERT INTO public.talma_schema VALUES ('parcel', 1, '2027-01-10 03:18:42.630428
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-10 03:18:42.661589+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-10 05:41:56.237937+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -13056,25 +13068,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job', 1, '2027-01-10 03:18:42.66
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job java.util.List<java.lang.String>', 1, '2027-01-10 03:18:43.112138+00', '{
-  "state" : {
-    "list" : "String"
-  },
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 03:18:43.116199+00', '{
-  "state" : "Plan",
-  "messages" : "String",
-  "types" : {
-    "Plan" : {
-      "constants" : [ "NOTHING", "SLEEP", "APPROVAL", "APPROVAL_AND_NOTE", "WORK", "BOOK", "BOOK_AND_FAIL", "PAY", "PARENT", "LATE_PARENT", "CHANGE", "BUG" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-10 03:18:42.727097+00', '{
+INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-10 05:41:56.297785+00', '{
   "state" : "long",
   "messages" : "ProjectionCommand",
   "types" : {
@@ -13140,7 +13134,25 @@ INSERT INTO public.talma_schema VALUES ('projection-log', 1, '2027-01-10 03:18:4
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 03:18:43.153175+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job java.util.List<java.lang.String>', 1, '2027-01-10 05:41:56.747105+00', '{
+  "state" : {
+    "list" : "String"
+  },
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 05:41:56.756489+00', '{
+  "state" : "Plan",
+  "messages" : "String",
+  "types" : {
+    "Plan" : {
+      "constants" : [ "NOTHING", "SLEEP", "APPROVAL", "APPROVAL_AND_NOTE", "WORK", "BOOK", "BOOK_AND_FAIL", "PAY", "PARENT", "LATE_PARENT", "CHANGE", "BUG" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 05:41:56.837575+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -13153,7 +13165,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.upgrade.Jobs$Recei
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure', 1, '2027-01-10 03:18:43.21234+00', '{
+INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure', 1, '2027-01-10 05:41:56.910801+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -13170,7 +13182,7 @@ INSERT INTO public.talma_schema VALUES ('closed-job dev.talma.workflow.Failure',
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-10 03:18:43.817424+00', '{
+INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-10 05:41:58.406962+00', '{
   "state" : "State",
   "messages" : "LimitCommand",
   "types" : {
@@ -13329,7 +13341,7 @@ INSERT INTO public.talma_schema VALUES ('bank', 1, '2027-01-10 03:18:43.817424+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-10 03:18:43.822271+00', '{
+INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-10 05:41:58.532949+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -14114,7 +14126,7 @@ INSERT INTO public.talma_schema VALUES ('rental', 1, '2027-01-10 03:18:43.822271
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job', 1, '2027-01-10 03:18:44.104183+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-job', 1, '2027-01-10 05:41:58.544052+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -14899,7 +14911,7 @@ INSERT INTO public.talma_schema VALUES ('limited-job', 1, '2027-01-10 03:18:44.1
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-10 03:18:44.130825+00', '{
+INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-10 05:41:58.576421+00', '{
   "state" : "int",
   "messages" : "Station",
   "types" : {
@@ -14925,7 +14937,7 @@ INSERT INTO public.talma_schema VALUES ('station', 1, '2027-01-10 03:18:44.13082
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-10 03:18:44.145976+00', '{
+INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-10 05:41:58.600007+00', '{
   "state" : "Outcomes",
   "messages" : "Client",
   "types" : {
@@ -14984,7 +14996,7 @@ INSERT INTO public.talma_schema VALUES ('client', 1, '2027-01-10 03:18:44.145976
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-10 03:18:44.166024+00', '{
+INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-10 05:41:58.624874+00', '{
   "state" : "State",
   "messages" : "LimitCommand",
   "types" : {
@@ -15143,7 +15155,7 @@ INSERT INTO public.talma_schema VALUES ('desk', 1, '2027-01-10 03:18:44.166024+0
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-10 03:18:44.221462+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-10 05:41:58.687658+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -15928,7 +15940,7 @@ INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-10 03:18:44.221462+00
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-10 03:18:44.242811+00', '{
+INSERT INTO public.talma_schema VALUES ('job', 1, '2027-01-10 05:41:58.712559+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -16713,7 +16725,7 @@ INSERT INTO public.talma_schema VALUES ('limited-order', 1, '2027-01-10 03:18:44
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-10 03:18:44.266431+00', '{
+INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-10 05:41:58.745832+00', '{
   "state" : "Progress",
   "messages" : "Command",
   "types" : {
@@ -17498,7 +17510,7 @@ INSERT INTO public.talma_schema VALUES ('order', 1, '2027-01-10 03:18:44.266431+
     }
   }
 }');
-INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-10 03:18:44.28738+00', '{
+INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-10 05:41:58.795214+00', '{
   "state" : "Done",
   "messages" : "Done",
   "types" : {
@@ -17508,7 +17520,7 @@ INSERT INTO public.talma_schema VALUES ('inspection', 1, '2027-01-10 03:18:44.28
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 03:18:44.690566+00', '{
+INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 05:41:59.106772+00', '{
   "state" : "Ticket",
   "messages" : "String",
   "types" : {
@@ -17529,7 +17541,7 @@ INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 03:18:44.70139+00', '{
+INSERT INTO public.talma_schema VALUES ('bank dev.talma.workflow.LimitCommand$Ticket', 1, '2027-01-10 05:41:59.113569+00', '{
   "state" : "Ticket",
   "messages" : "String",
   "types" : {
@@ -17550,7 +17562,7 @@ INSERT INTO public.talma_schema VALUES ('desk dev.talma.workflow.LimitCommand$Ti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 1, '2027-01-10 03:18:44.824236+00', '{
+INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 1, '2027-01-10 05:41:59.238926+00', '{
   "state" : {
     "list" : "String"
   },
@@ -17558,7 +17570,7 @@ INSERT INTO public.talma_schema VALUES ('job java.util.List<java.lang.String>', 
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 03:18:44.828777+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 05:41:59.251828+00', '{
   "state" : "Plan",
   "messages" : "String",
   "types" : {
@@ -17568,7 +17580,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Plan', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 03:18:44.855898+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 05:41:59.287888+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -17581,7 +17593,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Receipt', 1,
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2027-01-10 03:18:44.967663+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2027-01-10 05:41:59.392117+00', '{
   "state" : "Note",
   "messages" : "String",
   "types" : {
@@ -17593,13 +17605,13 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.upgrade.Jobs$Note', 1, '2
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job java.lang.String', 1, '2027-01-10 03:18:45.159571+00', '{
+INSERT INTO public.talma_schema VALUES ('job java.lang.String', 1, '2027-01-10 05:41:59.592387+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '2027-01-10 03:18:45.187058+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '2027-01-10 05:41:59.614284+00', '{
   "state" : "Failure",
   "messages" : "String",
   "types" : {
@@ -17616,15 +17628,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Failure', 1, '20
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job java.util.List<java.lang.String>', 1, '2027-01-10 03:18:45.642046+00', '{
-  "state" : {
-    "list" : "String"
-  },
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.util.List<java.lang.String>>', 1, '2027-01-10 03:18:45.42063+00', '{
+INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.util.List<java.lang.String>>', 1, '2027-01-10 05:41:59.768461+00', '{
   "state" : "Outcome",
   "messages" : "String",
   "types" : {
@@ -17654,7 +17658,7 @@ INSERT INTO public.talma_schema VALUES ('job dev.talma.workflow.Outcome<java.uti
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 03:18:45.672583+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Receipt', 1, '2027-01-10 05:42:00.052355+00', '{
   "state" : "Receipt",
   "messages" : "String",
   "types" : {
@@ -17667,7 +17671,7 @@ INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Rece
   },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>', 1, '2027-01-10 03:18:45.750982+00', '{
+INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>', 1, '2027-01-10 05:42:00.088894+00', '{
   "state" : {
     "list" : "String"
   },
@@ -17675,95 +17679,7 @@ INSERT INTO public.talma_schema VALUES ('order java.util.List<java.lang.String>'
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 03:18:45.759929+00', '{
-  "state" : "Plan",
-  "messages" : "String",
-  "types" : {
-    "Plan" : {
-      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('order java.lang.Integer', 1, '2027-01-10 03:18:46.287972+00', '{
-  "state" : "int",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 03:18:46.499804+00', '{
-  "state" : "Plan",
-  "messages" : "String",
-  "types" : {
-    "Plan" : {
-      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order java.lang.String', 1, '2027-01-10 03:18:46.534889+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('rental dev.talma.workflow.Failure', 1, '2027-01-10 03:18:46.7042+00', '{
-  "state" : "Failure",
-  "messages" : "String",
-  "types" : {
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('rental java.time.Instant', 1, '2027-01-10 03:18:46.712003+00', '{
-  "state" : "Instant",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 03:18:45.646782+00', '{
-  "state" : "Plan",
-  "messages" : "String",
-  "types" : {
-    "Plan" : {
-      "constants" : [ "NOTHING", "SLEEP", "APPROVAL", "APPROVAL_AND_NOTE", "WORK", "BOOK", "BOOK_AND_FAIL", "PAY", "PARENT", "LATE_PARENT", "CHANGE", "BUG" ]
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('order java.lang.String', 1, '2027-01-10 03:18:45.784124+00', '{
-  "state" : "String",
-  "messages" : "String",
-  "types" : { },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('order dev.talma.workflow.Failure', 1, '2027-01-10 03:18:46.058983+00', '{
-  "state" : "Failure",
-  "messages" : "String",
-  "types" : {
-    "Failure" : {
-      "fields" : {
-        "exception" : "String",
-        "message" : "String",
-        "trace" : {
-          "optional" : "String"
-        },
-        "isFinal" : "boolean"
-      }
-    }
-  },
-  "older data keep their values" : true
-}');
-INSERT INTO public.talma_schema VALUES ('limited-order java.util.List<java.lang.String>', 1, '2027-01-10 03:18:46.489526+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-order java.util.List<java.lang.String>', 1, '2027-01-10 05:42:00.805941+00', '{
   "state" : {
     "list" : "String"
   },
@@ -17771,13 +17687,19 @@ INSERT INTO public.talma_schema VALUES ('limited-order java.util.List<java.lang.
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental java.lang.String', 1, '2027-01-10 03:18:46.611716+00', '{
+INSERT INTO public.talma_schema VALUES ('limited-order java.lang.String', 1, '2027-01-10 05:42:00.84401+00', '{
   "state" : "String",
   "messages" : "String",
   "types" : { },
   "older data keep their values" : true
 }');
-INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Returned', 1, '2027-01-10 03:18:46.811771+00', '{
+INSERT INTO public.talma_schema VALUES ('rental java.lang.String', 1, '2027-01-10 05:42:00.890581+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Returned', 1, '2027-01-10 05:42:01.028595+00', '{
   "state" : "Returned",
   "messages" : "String",
   "types" : {
@@ -17787,164 +17709,261 @@ INSERT INTO public.talma_schema VALUES ('rental dev.talma.upgrade.Rentals$Return
   },
   "older data keep their values" : true
 }');
+INSERT INTO public.talma_schema VALUES ('limited-job java.util.List<java.lang.String>', 1, '2027-01-10 05:41:59.997601+00', '{
+  "state" : {
+    "list" : "String"
+  },
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-job dev.talma.upgrade.Jobs$Plan', 1, '2027-01-10 05:42:00.003428+00', '{
+  "state" : "Plan",
+  "messages" : "String",
+  "types" : {
+    "Plan" : {
+      "constants" : [ "NOTHING", "SLEEP", "APPROVAL", "APPROVAL_AND_NOTE", "WORK", "BOOK", "BOOK_AND_FAIL", "PAY", "PARENT", "LATE_PARENT", "CHANGE", "BUG" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 05:42:00.100278+00', '{
+  "state" : "Plan",
+  "messages" : "String",
+  "types" : {
+    "Plan" : {
+      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order java.lang.String', 1, '2027-01-10 05:42:00.124739+00', '{
+  "state" : "String",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order dev.talma.workflow.Failure', 1, '2027-01-10 05:42:00.437807+00', '{
+  "state" : "Failure",
+  "messages" : "String",
+  "types" : {
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order java.time.Instant', 1, '2027-01-10 05:42:00.219261+00', '{
+  "state" : "Instant",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('order java.lang.Integer', 1, '2027-01-10 05:42:00.654816+00', '{
+  "state" : "int",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('limited-order dev.talma.upgrade.Orders$Plan', 1, '2027-01-10 05:42:00.811213+00', '{
+  "state" : "Plan",
+  "messages" : "String",
+  "types" : {
+    "Plan" : {
+      "constants" : [ "PARALLEL", "OFFER", "PARENT", "SHIP", "PIVOT", "IMPORT", "PAY", "PAY_FIRST" ]
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('rental dev.talma.workflow.Failure', 1, '2027-01-10 05:42:00.952406+00', '{
+  "state" : "Failure",
+  "messages" : "String",
+  "types" : {
+    "Failure" : {
+      "fields" : {
+        "exception" : "String",
+        "message" : "String",
+        "trace" : {
+          "optional" : "String"
+        },
+        "isFinal" : "boolean"
+      }
+    }
+  },
+  "older data keep their values" : true
+}');
+INSERT INTO public.talma_schema VALUES ('rental java.time.Instant', 1, '2027-01-10 05:42:00.969963+00', '{
+  "state" : "Instant",
+  "messages" : "String",
+  "types" : { },
+  "older data keep their values" : true
+}');
 
 
 --
 -- Data for Name: talma_state; Type: TABLE DATA; Schema: public; Owner: -
 --
 
-INSERT INTO public.talma_state VALUES ('shelf', 'north', 1, 2, NULL, NULL, '2027-01-10 03:18:32.925087+00', '6', NULL, NULL, true, 1, 1506897832257562063);
-INSERT INTO public.talma_state VALUES ('restock', 'begun', 2, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:32.958769+00', '{"id":"321cfe75-dfe7-4421-8290-70874311df3f","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 1506897832257562063);
-INSERT INTO public.talma_state VALUES ('trip', 'open', 3, 8, NULL, NULL, '2027-01-10 03:18:33.768198+00', '{"id":"4622a14f-0296-40c8-9dbc-77c20b0a79d3","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"d00f3775-8c6d-3a8f-8019-f34f9b299411","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"hotel:open","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2547628757690710509);
-INSERT INTO public.talma_state VALUES ('hotel', 'called-off', 6, 4, NULL, NULL, '2027-01-10 03:18:33.858284+00', '{"id":"26820098-8f60-434d-a6b6-83aca06db518","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Rome\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"e123a587-b1ea-453f-bf3e-91e93121bea4":"trip:called-off"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2547628757690710509);
-INSERT INTO public.talma_state VALUES ('hotel', 'open', 4, 6, NULL, NULL, '2027-01-10 03:18:33.858284+00', '{"id":"4703da9f-88c0-45d8-aaad-105ae3a0b441","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Oslo\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"4622a14f-0296-40c8-9dbc-77c20b0a79d3":"trip:open"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2547628757690710509);
-INSERT INTO public.talma_state VALUES ('trip', 'called-off', 5, 9, NULL, NULL, '2027-01-10 03:18:33.957802+00', '{"id":"e123a587-b1ea-453f-bf3e-91e93121bea4","trace":{},"status":{"phase":"CANCELLED","detail":"Cancelled at the wait for the message \"Go\"","until":null},"pending":null,"isCancelled":true,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'CANCELLED', false, NULL, NULL, 2547628757690710509);
-INSERT INTO public.talma_state VALUES ('payout', 'late', 7, 3, '2026-01-01 02:00:00+00', NULL, '2027-01-10 03:18:34.01894+00', '{"id":"f79b9d39-bb31-4900-b7d3-eca446e27a3b","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"transfer\", after java.io.IOException: the bank is down","until":"2026-01-01T02:00:00Z"},"pending":{"call":{"kind":"STEP","name":"transfer","isJoin":false},"key":"69029fbb-2b63-3b97-974f-643acb4f2975","until":"2026-01-01T02:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Trips.transfer(Trips.java:80)\n\tat dev.talma.upgrade.Trips.lambda$new$5(Trips.java:63)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Trips.lambda$new$4(Trips.java:60)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"transfer","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2547628757690710509);
-INSERT INTO public.talma_state VALUES ('invoice', 'open', 8, 4, NULL, NULL, '2027-01-10 03:18:34.388366+00', '{"id":"2684406c-6849-478e-bdf1-21511b910b64","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"52558f97-d4b2-3376-99c3-58c208fab24d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('wishes', 'ada', 22, 1, NULL, NULL, '2027-01-10 03:18:35.487663+00', '{"items":["tea","tea"]}', NULL, NULL, NULL, NULL, 3779082655056779637);
-INSERT INTO public.talma_state VALUES ('invoice', 'successor', 12, 5, NULL, NULL, '2027-01-10 03:18:34.582363+00', '{"id":"b649c5f2-4ab8-4034-a546-0c4ed821c0ba","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"da63d224-a8f5-331e-8af7-95af25a24dea","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"rejected","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('invoice', 'fallback', 9, 4, NULL, NULL, '2027-01-10 03:18:34.429013+00', '{"id":"e5eb6700-2df7-454e-b6c2-a27f72975a17","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"card\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"41519a9a-2b28-3ef9-9fa8-81a8ebb0329c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('invoice', 'helpless', 10, 3, NULL, NULL, '2027-01-10 03:18:34.457162+00', '{"id":"b37821b0-cb4e-4adf-8a7b-5a886e4ed596","trace":{},"status":{"phase":"STUCK","detail":"the step \"book\" waits for help: java.io.IOException: the service is down; with WorkflowType.withKeepTrying, Talma retries such a step by itself","until":null},"pending":{"call":{"kind":"STEP","name":"book","isJoin":false},"key":"e2bf7b4e-ced4-36a3-9e23-e84066eeebb6","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('invoice', 'rejected', 11, 6, NULL, NULL, '2027-01-10 03:18:34.574248+00', '{"id":"b0cc101d-3d6f-45c9-816f-80b245089d3d","trace":{},"status":{"phase":"FAILED","detail":"The step \"book\" has failed: no such account","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":"successor","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2025-12-31T23:59:55Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('export', 'halted', 13, 3, '2026-01-01 00:00:55+00', NULL, '2027-01-10 03:18:34.614201+00', '{"id":"c856769d-bce0-456c-b8d8-4047876b0b2e","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"192193b0-7eb1-3c2c-b787-98c6d7342c2e","until":null,"attempts":0,"failure":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":{"key":"192193b0-7eb1-3c2c-b787-98c6d7342c2e","starts":["870d7a58f255913f"]},"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('export', 'slow', 14, 3, '2026-01-01 00:00:06+00', NULL, '2027-01-10 03:18:34.640444+00', '{"id":"d4146b6d-840f-4f22-9aa5-ee1e239f3218","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"6b8b7bfc-6cbf-35bc-a5c1-2ff1867705d5","until":"2025-12-31T23:59:56Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:101)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('export', 'queued', 15, 4, '2026-01-01 00:00:57+00', NULL, '2027-01-10 03:18:34.677842+00', '{"id":"99687322-9e9e-4b4c-afd1-eb164683e074","trace":{},"status":{"phase":"WAITING","detail":"a retry lane for the next attempt of the step \"upload\", after java.io.IOException: the service is down","until":"2026-01-01T00:00:57Z"},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"c4438be6-227d-3431-b230-e13bfbb22d90","until":"2025-12-31T23:59:57Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:56Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3077415024976538477);
-INSERT INTO public.talma_state VALUES ('till', 'north', 25, 2, NULL, NULL, '2027-01-10 03:18:35.517054+00', '5', NULL, NULL, NULL, NULL, 4278735938447900862);
-INSERT INTO public.talma_state VALUES ('booking', 'hanging', 16, 5, '2026-01-01 00:00:00.900333+00', NULL, '2027-01-10 03:18:35.067638+00', '{"id":"4b63fcdc-cdf6-44dc-886e-8e0954659179","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S","until":"2026-01-01T00:00:00.900333955Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"d24a570f-3719-3a1e-ac21-82b6c4f1f730","until":"2026-01-01T00:00:00.900333955Z","attempts":1,"failure":{"exception":"java.util.concurrent.TimeoutException","message":"The attempt has taken longer than PT2S","trace":"java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S\n\tat dev.talma.workflow.internal.run.AttemptExecutor.late(AttemptExecutor.java:481)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.giveUp(AttemptExecutor.java:468)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$2(AttemptExecutor.java:282)\n\tat dev.talma.testkit.VirtualTime.runUntil(VirtualTime.java:462)\n\tat dev.talma.testkit.VirtualTime.move(VirtualTime.java:431)\n\tat dev.talma.testkit.VirtualTime.advance(VirtualTime.java:257)\n\tat dev.talma.upgrade.Bookings.write(Bookings.java:94)\n\tat dev.talma.upgrade.ReleasedDataWriter.write(ReleasedDataWriter.java:97)\n\tat dev.talma.upgrade.ReleasedDataWriter.writeInto(ReleasedDataWriter.java:70)\n\tat dev.talma.upgrade.ReleasedDataWriter.main(ReleasedDataWriter.java:47)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:58Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 84372316007297791);
-INSERT INTO public.talma_state VALUES ('locker', '1', 26, 1, '2026-01-01 00:05:00+00', NULL, '2027-01-10 03:18:35.935398+00', '{"state":"rented","data":0}', NULL, NULL, NULL, NULL, 3818082376974693201);
-INSERT INTO public.talma_state VALUES ('locker-fee', '1', 27, 1, NULL, NULL, '2027-01-10 03:18:35.979024+00', '{"cents":120}', NULL, NULL, NULL, NULL, 3818082376974693201);
-INSERT INTO public.talma_state VALUES ('locker-tenant', 'ada', 28, 1, NULL, NULL, '2027-01-10 03:18:35.990797+00', '{"name":" ada "}', NULL, NULL, NULL, NULL, 3818082376974693201);
-INSERT INTO public.talma_state VALUES ('locker-tenant', 'bob', 29, 1, NULL, NULL, '2027-01-10 03:18:36.11189+00', '{"name":"nobody","visits":0}', NULL, NULL, NULL, NULL, 595685531032049982);
-INSERT INTO public.talma_state VALUES ('vault', 'ada', 30, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:36.267423+00', NULL, NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'bob', 31, 1, NULL, NULL, '2027-01-10 03:18:36.306223+00', '1', NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'eve', 32, 2, NULL, NULL, '2027-01-10 03:18:36.346672+00', '2', NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'lea', 33, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('booking', 'unreleased', 19, 4, NULL, NULL, '2027-01-10 03:18:35.226017+00', '{"id":"69861af8-3277-4096-a015-65429d4620df","trace":{},"status":{"phase":"FAILED","detail":"The step \"seat\" has failed: java.io.IOException: the answer is lost","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":"these steps have failed or were cancelled, and the undo that their undoneBy names has not run: the step \"seat\"","legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 84372316007297791);
-INSERT INTO public.talma_state VALUES ('booking', 'late', 17, 3, '2026-01-01 00:10:00+00', NULL, '2027-01-10 03:18:35.121263+00', '{"id":"cee65158-a01c-46c2-a5a9-2312a19b2029","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after dev.talma.workflow.NothingToUndoException: no such payment","until":"2026-01-01T00:10:00Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"aacfc9a9-338b-3acc-9102-ed67212f44fc","until":"2026-01-01T00:10:00Z","attempts":0,"failure":{"exception":"dev.talma.workflow.NothingToUndoException","message":"no such payment","trace":"dev.talma.workflow.NothingToUndoException: no such payment\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:75)\n\tat dev.talma.upgrade.Bookings.lambda$book$1(Bookings.java:54)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$undoOf$0(WorkflowFacade.java:292)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$registerUndo$0(WorkflowFacade.java:276)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 84372316007297791);
-INSERT INTO public.talma_state VALUES ('booking', 'offline', 18, 4, '2026-01-01 00:00:48.787+00', NULL, '2027-01-10 03:18:35.1708+00', '{"id":"a30a6813-8c0d-433f-937e-b960c9d8c808","trace":{},"status":{"phase":"STUCK","detail":"the step \"ticket\" keeps failing: java.io.IOException: the printer is down","until":"2026-01-01T00:00:48.787Z"},"pending":{"call":{"kind":"STEP","name":"ticket","isJoin":false},"key":"c7b1a5b0-3dfd-31ca-b43f-97ced14db7aa","until":"2026-01-01T00:00:48.787Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the printer is down","trace":"java.io.IOException: the printer is down\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:77)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 84372316007297791);
-INSERT INTO public.talma_state VALUES ('booking', 'paid', 20, 4, NULL, NULL, '2027-01-10 03:18:35.286943+00', '{"id":"afd4b1c8-2246-40f1-a696-6597f144b138","trace":{},"status":{"phase":"FAILED","detail":"no ticket","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 84372316007297791);
-INSERT INTO public.talma_state VALUES ('seat', '12a', 21, 1, '2026-01-01 00:10:00+00', NULL, '2027-01-10 03:18:35.445927+00', '{"state":"held","data":0}', NULL, NULL, NULL, NULL, 3779082655056779637);
-INSERT INTO public.talma_state VALUES ('vault', 'joe', 34, 1, NULL, NULL, '2027-01-10 03:18:36.370957+00', '1', NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'max', 35, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'zoe', 36, 2, NULL, NULL, '2027-01-10 03:18:36.402006+00', '2', NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('vault', 'kim', 37, 3, '2026-01-01 00:00:10+00', '2026-01-01 00:10:00+00', '2027-01-10 03:18:36.527906+00', NULL, NULL, NULL, NULL, NULL, 2060054051623973899);
-INSERT INTO public.talma_state VALUES ('deposit', '1', 38, 5, NULL, NULL, '2027-01-10 03:18:36.936522+00', '{"id":"d8bd2639-1825-4610-9eb5-780fcee1e0b3","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"8aac3f14-01cb-3693-bbcc-71aa156a68cf","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 503964233224031489);
-INSERT INTO public.talma_state VALUES ('deposit-bank', 'ada', 42, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:36.855964+00', NULL, NULL, NULL, NULL, NULL, 503964233224031489);
-INSERT INTO public.talma_state VALUES ('label', '1', 43, 4, NULL, NULL, '2027-01-10 03:18:37.313635+00', '{"id":"8912c4fd-9994-483e-b012-3190ac90f69b","trace":{},"status":{"phase":"ABANDONED","detail":"it was STUCK: the step \"print\" waits for help: java.io.IOException: no paper; not undone: the step \"print\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"8912c4fd-9994-483e-b012-3190ac90f69b","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"59d40e44-5543-38e3-908b-100cbb37353a","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2184333204136810080);
-INSERT INTO public.talma_state VALUES ('label', '2', 44, 4, NULL, NULL, '2027-01-10 03:18:37.44964+00', '{"id":"ee366646-98f4-42fa-910e-666604f08800","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as label:reprint","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"reprint","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"ee366646-98f4-42fa-910e-666604f08800","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"29b8bfff-5c88-3720-a57d-1d7bf996268b","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2184333204136810080);
-INSERT INTO public.talma_state VALUES ('label', 'reprint', 45, 4, NULL, NULL, '2027-01-10 03:18:37.44964+00', '{"id":"ee366646-98f4-42fa-910e-666604f08800","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"4ef44302-ff88-3cf6-9649-c8afbdd0bda3","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"2","calls":1,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"29b8bfff-5c88-3720-a57d-1d7bf996268b":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[]},"origin":"2","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2184333204136810080);
-INSERT INTO public.talma_state VALUES ('insurer', 'north', 47, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('insurer', 'south', 48, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('claim', 'calls', 46, 6, NULL, NULL, '2027-01-10 03:18:37.830767+00', '{"id":"193849b9-9b5c-4eb0-9df7-efa3b381d57f","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"5284727f-02d1-3d05-88b0-faaad8bf8e1b","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('insurer', 'east', 53, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:37.994036+00', NULL, NULL, NULL, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('claim', 'rejected', 52, 3, '2026-01-01 00:00:01.005112+00', NULL, '2027-01-10 03:18:38.013952+00', '{"id":"870c7006-de7d-4b7a-8620-1bc2a3f94877","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"review\", after java.lang.IllegalArgumentException: not covered","until":"2026-01-01T00:00:01.005112828Z"},"pending":{"call":{"kind":"STEP","name":"review","isJoin":false},"key":"703be414-82eb-394c-ae30-788c61bc63c7","until":"2026-01-01T00:00:01.005112828Z","attempts":1,"failure":{"exception":"java.lang.IllegalArgumentException","message":"not covered","trace":"java.lang.IllegalArgumentException: not covered\n\tat dev.talma.upgrade.Claims.handle(Claims.java:54)\n\tat dev.talma.StatefulHandler.handle(StatefulHandler.java:42)\n\tat dev.talma.internal.HandlerCell.handle(HandlerCell.java:451)\n\tat dev.talma.internal.HandlerCell.handleNext(HandlerCell.java:416)\n\tat dev.talma.internal.HandlerCell.run(HandlerCell.java:319)\n\tat dev.talma.internal.HandlerCell.activate(HandlerCell.java:226)\n\tat dev.talma.internal.dispatch.Worker.execute(Worker.java:198)\n\tat dev.talma.internal.dispatch.Worker.work(Worker.java:178)\n\tat dev.talma.internal.dispatch.Worker.run(Worker.java:126)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{"fbf518e2-9e8f-375b-95d3-1fff2420d676":1},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"review","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('claim', 'erased', 51, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:37.845164+00', NULL, NULL, NULL, NULL, NULL, 426776964358882811);
-INSERT INTO public.talma_state VALUES ('purse-ordered', 'ada', 59, 1, NULL, NULL, '2027-01-10 03:18:39.052964+00', '{"uses":1,"cents":0,"fax":"555"}', NULL, NULL, NULL, NULL, 158054116409255975);
-INSERT INTO public.talma_state VALUES ('terminal', '1', 54, 4, NULL, NULL, '2027-01-10 03:18:38.243571+00', '0', NULL, NULL, NULL, NULL, 1641637201769436462);
-INSERT INTO public.talma_state VALUES ('pantry', 'ada', 55, 1, NULL, NULL, '2027-01-10 03:18:38.476515+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 4547528065568107365);
-INSERT INTO public.talma_state VALUES ('cellar', 'ada', 56, 1, NULL, NULL, '2027-01-10 03:18:38.521054+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 4547528065568107365);
-INSERT INTO public.talma_state VALUES ('purse-hidden', 'ada', 60, 1, NULL, NULL, '2027-01-10 03:18:39.087364+00', '{"uses":1,"pin":4711}', NULL, NULL, NULL, NULL, 158054116409255975);
-INSERT INTO public.talma_state VALUES ('purse-computed', 'ada', 57, 1, NULL, NULL, '2027-01-10 03:18:38.90613+00', '{"uses":1,"cents":700,"euros":7}', NULL, NULL, NULL, NULL, 158054116409255975);
-INSERT INTO public.talma_state VALUES ('purse-renamed', 'ada', 58, 1, NULL, NULL, '2027-01-10 03:18:39.0139+00', '{"uses":1,"cents":0}', NULL, NULL, NULL, NULL, 158054116409255975);
-INSERT INTO public.talma_state VALUES ('purse-renamed', 'bob', 61, 1, NULL, NULL, '2027-01-10 03:18:39.53643+00', '{"uses":1,"balance":700}', NULL, NULL, NULL, NULL, 1911017521366133257);
-INSERT INTO public.talma_state VALUES ('purse-ordered', 'bob', 62, 1, NULL, NULL, '2027-01-10 03:18:39.634105+00', '{"uses":1,"cents":0}', NULL, NULL, NULL, NULL, 1911017521366133257);
-INSERT INTO public.talma_state VALUES ('purse-ordered', 'eve', 63, 1, NULL, NULL, '2027-01-10 03:18:39.952437+00', '{"uses":1,"cents":0,"mail":"eve@example.com"}', NULL, NULL, NULL, NULL, 2063287603323311128);
-INSERT INTO public.talma_state VALUES ('subscription', 'paid', 64, 2, NULL, NULL, '2027-01-10 03:18:40.262424+00', '{"state":"open","data":0,"enterTimeouts":{"state":"open","areSet":true,"anyLeft":false}}', NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription', 'renewed', 65, 3, '2026-01-01 00:00:20+00', NULL, '2027-01-10 03:18:40.299299+00', '{"state":"open","data":0,"enterTimeouts":{"state":"open","areSet":true,"anyLeft":true}}', NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('shipment', 'third run', 86, 4, NULL, NULL, '2027-01-10 03:18:41.852049+00', '{"id":"78be52a4-0897-42b7-b20e-14636d907050","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"2cedc5a7-eac2-3bf8-a45c-03ce975c2f6c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"second run","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":["first run"]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('subscription-billing', 'fee', 70, 5, NULL, NULL, '2027-01-10 03:18:40.612069+00', '{"id":"eecc3bf3-ec4b-449a-bcf8-9ab8b88e21e0","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"f21c0b4b-88f4-3db7-8205-4141e61afa9b","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription-billing', 'loop', 66, 4, NULL, NULL, '2027-01-10 03:18:40.401765+00', '{"id":"f7d12e48-0b58-4760-a04b-5085db533386","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"04356980-60b9-3340-8808-d14da8bab73c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"bob","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription-account', 'ada', 67, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription-account', 'bob', 69, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription-account', 'sales', 68, 2, NULL, NULL, '2027-01-10 03:18:40.491703+00', '1800', NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('subscription-account', 'fees', 73, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:40.600295+00', NULL, NULL, NULL, NULL, NULL, 4330681685880227395);
-INSERT INTO public.talma_state VALUES ('shipment', 'of ada', 76, 2, NULL, NULL, '2027-01-10 03:18:41.111472+00', '{"id":"9b3a23a2-f6a9-4e43-a9cf-99bd592045c0","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"487ac0f0-21cd-355b-a975-221260f39100","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"ada"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"196e8e63-3e52-3f79-a261-5d0c17bffb69":{"actor":"196e8e63-3e52-3f79-a261-5d0c17bffb69","id":"d5f88702-ae89-47cc-9ff6-97f645f58721","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'of bob', 78, 2, NULL, NULL, '2027-01-10 03:18:41.180922+00', '{"id":"8f990cbb-d987-43b9-8b3e-c3c62f4b05f1","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"0d30ac1d-f5a5-3b62-9b27-395faaed973c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"bob"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd":{"actor":"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd","id":"2f2eafbe-f899-4428-a205-73048015ce06","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('basket', 'ada', 75, 2, NULL, NULL, '2027-01-10 03:18:41.209183+00', '1', NULL, NULL, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('basket', 'bob', 80, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 03:18:41.280975+00', NULL, NULL, NULL, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'legacy', 91, 5, NULL, NULL, '2027-01-10 03:18:42.469851+00', '{"id":"f4703481-7c9e-4983-8148-8f5df3f17059","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"charge\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"120051d7-23fe-307d-be1f-4fca80a96191","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":0,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"BA==","starters":null,"remains":null,"callers":{"first":1,"retried":[]}}', 'WAITING', false, NULL, NULL, 4281397358992556888);
-INSERT INTO public.talma_state VALUES ('till', 'south', 89, 1, NULL, NULL, '2027-01-10 03:18:41.946028+00', '1', NULL, NULL, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'signalled', 87, 3, NULL, NULL, '2027-01-10 03:18:41.959391+00', '{"id":"291b2b97-eb3f-431d-9b85-226287db1afa","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"7d4aae28-5b99-33f8-90c0-a500cbce8bc7","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[{"place":2,"caller":"e6adbcf1-53df-36c8-a009-412c2ac56223"}]}}', 'WAITING', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'charged', 81, 8, NULL, NULL, '2027-01-10 03:18:41.536112+00', '{"id":"74a60ccb-0202-4a96-892f-867eaa23cf4b","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as shipment:charged fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"charged fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('parcel', 'p2', 95, 1, NULL, NULL, '2027-01-10 03:18:42.835661+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('projection-log', 'driver', 94, 1, NULL, NULL, '2027-01-10 03:18:42.861911+00', '0', NULL, NULL, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('projection-log', 'of parcel', 96, 3, NULL, NULL, '2027-01-10 03:18:43.077003+00', '2', NULL, NULL, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('closed-job', 'closed', 99, 3, '2025-12-31 23:00:12+00', NULL, '2027-01-10 03:18:43.350045+00', '{"id":"15cdcbc9-004f-472f-9f81-f8c22e6ffdb7","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('shipment', 'exchange', 107, 2, '2026-01-01 00:00:01.197387+00', NULL, '2027-01-10 03:18:41.967769+00', '{"id":"03e54c5e-e1ba-4614-83d1-96a74cdd2306","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"convert\", after java.io.IOException: the mail server is down","until":"2026-01-01T00:00:01.197387088Z"},"pending":{"call":{"kind":"STEP","name":"convert","isJoin":false},"key":"8bdef0cf-e498-3c67-a7a2-fc593c9b0448","until":"2026-01-01T00:00:01.197387088Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the mail server is down","trace":"java.io.IOException: the mail server is down\n\tat dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)\n\tat dev.talma.upgrade.Shipments.convert(Shipments.java:143)\n\tat dev.talma.upgrade.Shipments.lambda$ship$0(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:306)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"convert","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('shipment', 'charged fork', 82, 4, '2026-01-01 00:01:00+00', NULL, '2027-01-10 03:18:41.534471+00', '{"id":"74a60ccb-0202-4a96-892f-867eaa23cf4b","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug before the first step","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug before the first step","trace":"java.lang.IllegalStateException: a bug before the first step\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:122)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":{"name":"charged","calls":3,"changes":[],"effects":{},"succeeded":["54090fd1-ee60-36af-9c11-ac9e04151659"],"undos":{},"firstUses":{"54090fd1-ee60-36af-9c11-ac9e04151659":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{"54090fd1-ee60-36af-9c11-ac9e04151659":{"type":"-","json":"null"}},"inputs":{},"tied":[1]},"origin":"charged","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'only parcel', 84, 4, NULL, NULL, '2027-01-10 03:18:41.641589+00', '{"id":"1fbf61c6-6726-4b4d-9e90-a3fc37f0fdc2","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"211499e4-f374-4937-8dd8-ea55f73565be":"shipment:first run"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'first run', 83, 10, NULL, NULL, '2027-01-10 03:18:41.747646+00', '{"id":"211499e4-f374-4937-8dd8-ea55f73565be","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{"4ee09555-1519-3154-b53d-f445e239ebfa":"NO"},"successor":"second run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'second run', 85, 6, NULL, NULL, '2027-01-10 03:18:41.852049+00', '{"id":"9aad84ac-65d1-44ab-abf3-b0c628035e06","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"first run","fork":null,"restart":null,"undone":{},"successor":"third run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('shipment', 'unread', 90, 6, NULL, NULL, '2027-01-10 03:18:42.034721+00', '{"id":"8ce4637a-c731-4442-a246-c577f43f6822","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[2],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[]}}', 'DONE', false, NULL, NULL, 2822861370411557579);
-INSERT INTO public.talma_state VALUES ('parcel', 'p1', 103, 5, NULL, NULL, '2027-01-10 03:18:44.791598+00', '{"place":"van","notes":[]}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('parcel', 'log', 97, 2, NULL, NULL, '2027-01-10 03:18:42.986858+00', '{"place":"nowhere","notes":["p1 depot","p2 depot"]}', NULL, NULL, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('closed-job', 'undoing', 98, 12, '2025-12-31 23:00:06.221865+00', NULL, '2027-01-10 03:18:43.316956+00', '{"id":"e6086060-2c07-4973-a81f-0b91547a8363","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"hotel\", after java.io.IOException: the service is down","until":"2025-12-31T23:00:06.221865399Z"},"pending":{"call":{"kind":"UNDO","name":"hotel","isJoin":false},"key":"dd567470-73d3-386e-8722-421e774a2078","until":"2025-12-31T23:00:06.221865399Z","attempts":3,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$book$0(Jobs.java:184)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$addUntied$0(UndoRegistry.java:76)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:95)","isFinal":false},"refusals":{},"since":"2025-12-31T23:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 402107424824030741);
-INSERT INTO public.talma_state VALUES ('parcel', 'p3', 105, 1, NULL, NULL, '2027-01-10 03:18:44.469618+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('parcel', 'reminded', 109, 2, NULL, NULL, '2027-01-10 03:18:44.796029+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'origin', 155, 5, NULL, NULL, '2027-01-10 03:18:46.173478+00', '{"id":"e738438a-e475-46cd-a595-e5fa7406f7c5","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as order:fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"e738438a-e475-46cd-a595-e5fa7406f7c5","calls":[{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"8a9b9fd6-f778-3685-b809-483f0b02020a","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'pivot-stuck', 171, 3, NULL, NULL, '2027-01-10 03:18:46.255572+00', '{"id":"a31ea9a8-4552-4de7-aa85-f2152d222862","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"ec0273e2-720c-3056-9a0d-32128f9f80a3","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('bank', 'limit', 100, 5, NULL, NULL, '2027-01-10 03:18:46.467148+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":3,"serial":1,"holders":[{"ticket":{"workflow":{"type":"order","name":"holder"},"id":"c956ed06-1f37-3c10-ade9-602ace2c9f34","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":"2026-01-01T00:05:30Z"}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('inspection', 'job', 104, 2, '2026-01-01 00:30:00+00', '2026-01-01 00:10:00+00', '2027-01-10 03:18:46.795881+00', NULL, NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('desk', 'limit', 101, 3, NULL, NULL, '2027-01-10 03:18:46.60042+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":1,"serial":1,"holders":[{"ticket":{"workflow":{"type":"limited-order","name":"served"},"id":"b820cd2f-35e5-4cdc-bdc1-337e15843401","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":null}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('limited-order', 'served', 191, 5, NULL, NULL, '2027-01-10 03:18:46.56846+00', '{"id":"b820cd2f-35e5-4cdc-bdc1-337e15843401","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"633deebb-1bef-3527-8d89-46acd745560d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":{"limit":"desk","ticket":"b820cd2f-35e5-4cdc-bdc1-337e15843401","serial":1},"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('parcel', 'counted', 106, 1, '2026-01-01 01:30:00+00', NULL, '2027-01-10 03:18:44.593501+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('parcel', 'told', 108, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'booked', 114, 5, NULL, NULL, '2027-01-10 03:18:45.090915+00', '{"id":"8dde8d74-8bfc-40ab-8933-b57d7e3228ec","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"6d89190d-fc95-3bc6-95ad-6640c4d57ed3","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'retrying', 113, 4, '2026-01-01 01:00:00+00', NULL, '2027-01-10 03:18:45.026909+00', '{"id":"f65f3c88-757d-4d8f-ab42-f8d730bc6181","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"part\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"STEP","name":"part","isJoin":false},"key":"94456105-9992-34d1-a298-8e44262e7fac","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$step$0(Jobs.java:221)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Jobs.step(Jobs.java:218)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:151)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'ended', 110, 4, NULL, NULL, '2027-01-10 03:18:44.900491+00', '{"id":"5245f94a-d944-4279-ae8d-f308e8936ae4","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'asleep', 111, 2, '2026-01-02 00:00:00+00', NULL, '2027-01-10 03:18:44.928769+00', '{"id":"3f81e49d-717d-4be6-8389-c044bfe36075","trace":{},"status":{"phase":"WAITING","detail":"the sleep \"pause\"","until":"2026-01-02T00:00:00Z"},"pending":{"call":{"kind":"SLEEP","name":"pause","isJoin":false},"key":"93f4547a-2e07-39c1-af00-315240e5a8ba","until":"2026-01-02T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'receiving', 112, 3, NULL, NULL, '2027-01-10 03:18:44.976319+00', '{"id":"b0e44631-eb04-432c-a1cf-7f1ddec6dc39","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"794992e0-c065-336c-a47d-caa8d767e1dc","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'paid', 115, 5, NULL, NULL, '2027-01-10 03:18:45.229534+00', '{"id":"57925d78-d42c-4092-a41c-c8f106bab98d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"a510669c-467f-3fe1-a385-23d3a29d0a8a","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'paid/till', 116, 1, NULL, NULL, '2027-01-10 03:18:45.147653+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('guest', 'gus', 238, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 03:18:47.036101+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'parent', 117, 4, NULL, NULL, '2027-01-10 03:18:45.411489+00', '{"id":"f8b1273a-5b78-496c-9010-7efef86488bc","trace":{},"status":{"phase":"WAITING","detail":"the wait for the workflow \"job:parent/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"job:parent/child","isJoin":false},"key":"fbcabeff-459a-3f26-b16b-8ef3d9f74f2d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'parent/child', 118, 4, NULL, NULL, '2027-01-10 03:18:45.304805+00', '{"id":"c7b443b8-581a-452a-a864-aaf795e1f79e","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"486d8ce0-a42e-313a-9ebb-cb1a060bdc1d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"f8b1273a-5b78-496c-9010-7efef86488bc job:parent/child"},{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"fbcabeff-459a-3f26-b16b-8ef3d9f74f2d"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{"f8b1273a-5b78-496c-9010-7efef86488bc":"job:parent"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'late-parent', 119, 5, NULL, NULL, '2027-01-10 03:18:45.481656+00', '{"id":"6e94522c-7c7c-41fa-8f35-3fc86b5c54b0","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"11083fc1-8576-30bd-ac0a-2985f431069f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'unchanged', 124, 2, NULL, NULL, '2027-01-10 03:18:45.541056+00', '{"id":"c6f51b92-40b0-4299-a99f-3d7350f596b2","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"1a4233f1-27aa-36d4-aeeb-95b5bee6088e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'finn', 245, 1, '2026-01-01 02:00:00+00', NULL, '2027-01-10 03:18:47.078114+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('client', 'grace', 121, 2, NULL, NULL, '2027-01-10 03:18:45.550491+00', '{"all":[]}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'late-parent/child', 120, 5, NULL, NULL, '2027-01-10 03:18:45.398747+00', '{"id":"4fe0c484-8006-4e9c-82e1-ac931e50910c","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'ordered', 122, 2, NULL, NULL, '2027-01-10 03:18:45.45557+00', '{"id":"44538408-a97b-4564-a2e3-d452fba8d62f","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"17839043-0131-37d7-a780-0a276a95b25d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"client","name":"grace"},"before":"{\"type\":\"Ended\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"d7436d2d-f88d-3937-8196-cee63fbc7fe1":{"actor":"d7436d2d-f88d-3937-8196-cee63fbc7fe1","id":"ba890afc-4b86-4fca-88e3-daec0fa2cb07","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'stuck', 125, 2, '2026-01-01 00:01:00+00', NULL, '2027-01-10 03:18:45.566303+00', '{"id":"936a535f-b983-41d4-8dda-fe084faaa9a2","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug","trace":"java.lang.IllegalStateException: a bug\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:175)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'changed', 123, 3, NULL, NULL, '2027-01-10 03:18:45.51701+00', '{"id":"5b1e8a2a-b261-4d42-a055-dbc55657ab14","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"cbbb81bb-eba1-3b7b-b227-de59d3f0fd6d","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'crashed', 126, 3, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:45.590569+00', '{"id":"a484903e-ca39-4fa2-9e24-c85d75a9c9cf","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'paying/till', 128, 2, NULL, NULL, '2027-01-10 03:18:45.627433+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('job', 'paying', 259, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:45.61572+00', '{"id":"15fa93c2-5961-4eb7-8e04-b19e9bfec6c0","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'parallel', 138, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:45.823133+00', '{"id":"aaef624c-b99e-4ef3-bab6-e0d5902236f5","trace":{},"status":{"phase":"RUNNING","detail":"the step \"risk\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"stock and risk and tax","isJoin":true},"key":"ee78f85b-4ebe-393c-9b9e-5f138526534a","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"ee78f85b-4ebe-393c-9b9e-5f138526534a","since":"2026-01-01T00:00:00Z","entries":8,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":{"phase":"WAITING","detail":"the wait for \"stock and risk and tax\"","until":null},"branches":{"62475604-4625-346a-8a27-73971bcc497a":{"pending":{"call":{"kind":"STEP","name":"tax","isJoin":false},"key":"62475604-4625-346a-8a27-73971bcc497a","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$async$0(Orders.java:117)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$1(WorkflowFacade.java:359)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$0(WorkflowFacade.java:354)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$1(ParallelCode.java:43)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$0(ParallelCode.java:32)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"next":"BEGUN","pause":{"phase":"WAITING","detail":"the next attempt of the step \"tax\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"finishing":null,"wanted":null,"numbers":null,"wholeFailure":null}},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Dg==","starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('limited-job', 'admitted', 130, 4, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:45.709743+00', '{"id":"604e4b4d-dda3-4531-a72b-ae270b18e7ff","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'offered', 143, 3, '2026-01-04 00:00:00+00', NULL, '2027-01-10 03:18:45.870384+00', '{"id":"4d968405-5b30-4589-b3a4-f30d751457f5","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"Approved or offer\"","until":"2026-01-04T00:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"Approved or offer","isJoin":true},"key":"e3f54b26-d02d-32de-b3e8-b7be72fe59c7","until":"2026-01-04T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"e3f54b26-d02d-32de-b3e8-b7be72fe59c7","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('limited-job', 'queued', 135, 1, NULL, NULL, '2027-01-10 03:18:45.736485+00', '{"id":"503d757e-592b-480a-adb7-31e8a849e896","trace":{},"status":{"phase":"RUNNING","detail":"queued by withMaxRunning","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('rental', 'offline', 201, 2, '2026-01-01 00:00:00.849535+00', NULL, '2027-01-10 03:18:46.689828+00', '{"id":"f2887c4a-24f6-4ab7-bf03-ef7d2c5ba214","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"card\", after java.io.IOException: the bank is down","until":"2026-01-01T00:00:00.849535022Z"},"pending":{"call":{"kind":"STEP","name":"card","isJoin":false},"key":"66e145fb-c62d-3818-91ce-43638205f3da","until":"2026-01-01T00:00:00.849535022Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:110)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('rental', 'overdrawn', 202, 3, NULL, NULL, '2027-01-10 03:18:46.727584+00', '{"id":"c0e87788-9a70-40b3-9e1d-16e863591a18","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"15f34bd7-8f6a-309c-bab8-36a44c93f006","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'Zoë O''Neill/"東京" 🙂', 236, 1, NULL, NULL, '2027-01-10 03:18:47.021783+00', '{"entries":[],"balance":0,"profile":{"note":"two\nlines \\ Zoë O''Neill/\"東京\" 🙂","level":"GOLD","since":"2020-02-29T12:00:00.123456789Z","number":9223372036854775807,"limits":{"day":100.50},"partner":"wallet:ada"}}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('guest', 'gil', 240, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 03:18:47.049964+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'erin', 242, 1, '2026-01-01 01:00:00+00', NULL, '2027-01-10 03:18:47.062956+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'helpless', 152, 3, NULL, NULL, '2027-01-10 03:18:45.968197+00', '{"id":"fbea8ef9-12b2-4f93-854d-2779695a630e","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"6a227d91-d04d-3b78-ad67-5042b73dcf7b","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'family', 147, 5, NULL, NULL, '2027-01-10 03:18:46.03577+00', '{"id":"496ae169-9ee3-4cd5-967d-9e9cd5ae4295","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"order:family/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"order:family/child","isJoin":true},"key":"2749e08c-1517-3d81-8b7e-3327495e76a7","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"2749e08c-1517-3d81-8b7e-3327495e76a7","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":"496ae169-9ee3-4cd5-967d-9e9cd5ae4295 order:family/child"}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"order:family/child","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'family/child', 149, 4, NULL, NULL, '2027-01-10 03:18:45.934166+00', '{"id":"448254a9-d466-44d2-843a-368f1ec35606","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"1adfeba2-9ece-3cf3-a5ba-8f490768127f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"order","name":"family"},"key":"496ae169-9ee3-4cd5-967d-9e9cd5ae4295 order:family/child"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":{"parents":{"496ae169-9ee3-4cd5-967d-9e9cd5ae4295":"order:family"},"holders":{"496ae169-9ee3-4cd5-967d-9e9cd5ae4295":"order:family"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'fork', 163, 5, NULL, NULL, '2027-01-10 03:18:46.191838+00', '{"id":"e738438a-e475-46cd-a595-e5fa7406f7c5","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"17f6e16b-a00d-3e16-a068-9207caaeeca7","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":1,"call":{"kind":"STEP","name":"ship","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"origin","calls":2,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"8a9b9fd6-f778-3685-b809-483f0b02020a":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[1]},"origin":"origin","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'declined', 158, 4, NULL, NULL, '2027-01-10 03:18:46.082276+00', '{"id":"55788ae8-8a8a-4893-a153-2ada7d906f2b","trace":{},"status":{"phase":"FAILED","detail":"The step \"ship\" has failed: no such address","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'pivoted', 168, 3, NULL, NULL, '2027-01-10 03:18:46.224371+00', '{"id":"f15ba94f-9773-4b6a-8e41-30c6fc00553d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"a7166658-4760-3da4-906e-bc8f51898a07","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'importing', 175, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:46.355026+00', '{"id":"c37b948c-9733-46d4-be13-31372a161950","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":{"type":"java.lang.Integer","json":"2"},"checkpoints":{"509fdc49-64af-36f7-9ddf-2916dd895f35":{"type":"java.lang.Integer","json":"2"}},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'holder', 179, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:46.371916+00', '{"id":"633a40ff-9630-4174-a67f-bbfb1dc3628d","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'waiter-b', 182, 2, NULL, NULL, '2027-01-10 03:18:46.407535+00', '{"id":"651db4dc-5bd4-464c-9429-ad4b98c1fc5b","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"5bf02a44-1038-3331-9d74-4b761a485c55","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'waiter-a', 184, 2, NULL, NULL, '2027-01-10 03:18:46.438128+00', '{"id":"2d899ba1-0f3a-4e7a-9366-e07c7a0f4364","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"2f7799d6-6318-3f65-93f4-b1504680f75c","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('order', 'urgent', 187, 2, NULL, NULL, '2027-01-10 03:18:46.47641+00', '{"id":"4632ea19-c610-4fc5-b8c7-39d683c1d474","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"d3fe14b7-dc0f-3925-a9c1-23b9144b889b","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('limited-order', 'next', 196, 2, NULL, NULL, '2027-01-10 03:18:46.607991+00', '{"id":"608657d9-825e-498b-b6b9-d2cc41261871","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"desk\" for the workflow","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"608657d9-825e-498b-b6b9-d2cc41261871","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"desk","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('rental', 'unused', 220, 2, NULL, NULL, '2027-01-10 03:18:46.740634+00', '{"id":"679e9b23-652f-4a4d-bf7e-c39b2838c13d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"b3b9e982-2eda-376f-9a83-ed3722d3a6a5","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('basket', 'eve', 221, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:46.906594+00', '1', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('basket', 'ivy', 228, 1, NULL, NULL, '2027-01-10 03:18:46.947584+00', '0', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('till', 'east', 230, 1, NULL, NULL, '2027-01-10 03:18:46.966024+00', '0', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('basket', 'dan', 224, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:46.978348+00', '0', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'carol', 250, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:47.139957+00', '{"entries":["gift"],"balance":-7,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'dave', 251, 1, NULL, NULL, '2027-01-10 03:18:47.151485+00', '{"entries":["gift"],"balance":7,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'bob', 248, 1, NULL, NULL, '2027-01-10 03:18:47.013021+00', '{"entries":["opening"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('rental', 'tandem', 204, 3, '2026-01-01 01:00:00+00', NULL, '2027-01-10 03:18:46.735878+00', '{"id":"f25b8fc3-3334-466b-85b5-505054e47608","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"front and rear\"","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"front and rear","isJoin":true},"key":"cd787c33-b145-39b8-ab91-42502c484747","until":"2026-01-01T01:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"cd787c33-b145-39b8-ab91-42502c484747","since":"2026-01-01T00:00:00Z","entries":5,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('station', 'office', 213, 1, NULL, NULL, '2027-01-10 03:18:46.837871+00', '0', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('station', 'city', 214, 1, NULL, NULL, '2027-01-10 03:18:46.858487+00', '3', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('rental', 'docked', 218, 3, NULL, NULL, '2027-01-10 03:18:46.651787+00', '{"id":"3005d75a-4907-40ca-bfc5-15549a8ea223","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"7174f243-d782-30bd-82a9-fe9cfa181981","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('station', 'north', 211, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:46.875577+00', '0', NULL, NULL, NULL, NULL, 2962255663762819166);
-INSERT INTO public.talma_state VALUES ('wallet', 'ada', 233, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 03:18:47.12003+00', '{"entries":["first","second","transfer 1","transfer 2","transfer 3"],"balance":114,"profile":null}', NULL, NULL, NULL, NULL, 2962255663762819166);
+INSERT INTO public.talma_state VALUES ('shelf', 'north', 1, 2, NULL, NULL, '2027-01-10 05:41:37.65149+00', '6', NULL, NULL, true, 1, 2215462391980996305);
+INSERT INTO public.talma_state VALUES ('restock', 'begun', 2, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:41:37.788716+00', '{"id":"dfb1b5c8-b8a3-4c88-b151-a07f2bfcecc1","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2215462391980996305);
+INSERT INTO public.talma_state VALUES ('hotel', 'open', 4, 5, NULL, NULL, '2027-01-10 05:41:39.324798+00', '{"id":"063bbe20-d929-4c55-a200-07523386ced1","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Oslo\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"fe1eece1-8940-42a1-b520-940e17e4ebc7":"trip:open"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2507739549574107171);
+INSERT INTO public.talma_state VALUES ('trip', 'open', 3, 7, NULL, NULL, '2027-01-10 05:41:39.351541+00', '{"id":"fe1eece1-8940-42a1-b520-940e17e4ebc7","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"035d20cf-b4c4-318c-a5c3-f15a3070edbc","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"hotel:open","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2507739549574107171);
+INSERT INTO public.talma_state VALUES ('hotel', 'called-off', 6, 4, NULL, NULL, '2027-01-10 05:41:39.616859+00', '{"id":"330b9189-3e41-4a54-b4cd-d46401e321f8","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"room in Rome\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"db97041e-2a19-48a3-88d2-e28cc01614fd":"trip:called-off"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2507739549574107171);
+INSERT INTO public.talma_state VALUES ('trip', 'called-off', 5, 9, NULL, NULL, '2027-01-10 05:41:39.867299+00', '{"id":"db97041e-2a19-48a3-88d2-e28cc01614fd","trace":{},"status":{"phase":"CANCELLED","detail":"Cancelled at the wait for the message \"Go\"","until":null},"pending":null,"isCancelled":true,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'CANCELLED', false, NULL, NULL, 2507739549574107171);
+INSERT INTO public.talma_state VALUES ('payout', 'late', 7, 3, '2026-01-01 02:00:00+00', NULL, '2027-01-10 05:41:40.068087+00', '{"id":"da0d7afa-c458-4c07-b75c-f32222aeb89a","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"transfer\", after java.io.IOException: the bank is down","until":"2026-01-01T02:00:00Z"},"pending":{"call":{"kind":"STEP","name":"transfer","isJoin":false},"key":"6541172e-617c-3ea2-8706-61c12e00878a","until":"2026-01-01T02:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Trips.transfer(Trips.java:80)\n\tat dev.talma.upgrade.Trips.lambda$new$5(Trips.java:63)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Trips.lambda$new$4(Trips.java:60)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"transfer","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2507739549574107171);
+INSERT INTO public.talma_state VALUES ('invoice', 'open', 8, 4, NULL, NULL, '2027-01-10 05:41:41.229365+00', '{"id":"45914edb-3dd2-4b89-a23c-f46e6ff66361","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"5337959a-1a49-3637-9f6b-8899339d3503","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('purse-renamed', 'ada', 58, 1, NULL, NULL, '2027-01-10 05:41:50.08371+00', '{"uses":1,"cents":0}', NULL, NULL, NULL, NULL, 796617832821984874);
+INSERT INTO public.talma_state VALUES ('invoice', 'rejected', 11, 6, NULL, NULL, '2027-01-10 05:41:41.798086+00', '{"id":"1b446f2b-020b-4690-8914-da543ef0d8ef","trace":{},"status":{"phase":"FAILED","detail":"The step \"book\" has failed: no such account","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":"successor","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2025-12-31T23:59:55Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('invoice', 'fallback', 9, 4, NULL, NULL, '2027-01-10 05:41:41.424197+00', '{"id":"ab98d1bb-e89e-4bab-9d3e-860b87e37591","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"card\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"6c25b075-1749-3338-a747-44457704f7de","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('invoice', 'helpless', 10, 3, NULL, NULL, '2027-01-10 05:41:41.568901+00', '{"id":"57787e0c-7143-46e0-a906-1f6ca38cc781","trace":{},"status":{"phase":"STUCK","detail":"the step \"book\" waits for help: java.io.IOException: the service is down; with WorkflowType.withKeepTrying, Talma retries such a step by itself","until":null},"pending":{"call":{"kind":"STEP","name":"book","isJoin":false},"key":"90505f1a-2283-38b0-a476-0c45f8d3068b","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$collect$4(Invoices.java:75)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.upgrade.Invoices.collect(Invoices.java:75)\n\tat dev.talma.upgrade.Invoices.lambda$new$0(Invoices.java:44)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('invoice', 'successor', 12, 5, NULL, NULL, '2027-01-10 05:41:41.822029+00', '{"id":"fc0e05d8-1607-467e-98b9-00500f2879a8","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"ed1ca09e-40b1-3499-b555-641e8af5e5df","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"rejected","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('export', 'halted', 13, 3, '2026-01-01 00:00:55+00', NULL, '2027-01-10 05:41:41.919007+00', '{"id":"82080eb4-f58a-48e4-8377-331d65341828","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"d0dd7634-2753-3ae5-bec2-a113f51dd881","until":null,"attempts":0,"failure":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":{"key":"d0dd7634-2753-3ae5-bec2-a113f51dd881","starts":["8859061ff12e3d37"]},"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalArgumentException","message":"The step \"upload\" has returned null. Return a value, or use flow.run","trace":"java.lang.IllegalArgumentException: The step \"upload\" has returned null. Return a value, or use flow.run\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:327)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('export', 'slow', 14, 3, '2026-01-01 00:00:06+00', NULL, '2027-01-10 05:41:42.032685+00', '{"id":"5faa300c-de28-4f23-9fa4-6858f555f442","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"9f6e52b5-7dde-328b-8af1-2bd36a253c54","until":"2025-12-31T23:59:56Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:101)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:55Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('export', 'queued', 15, 4, '2026-01-01 00:00:57+00', NULL, '2027-01-10 05:41:42.163068+00', '{"id":"258ab6df-f1ff-4f03-ad45-96808b4867fb","trace":{},"status":{"phase":"WAITING","detail":"a retry lane for the next attempt of the step \"upload\", after java.io.IOException: the service is down","until":"2026-01-01T00:00:57Z"},"pending":{"call":{"kind":"STEP","name":"upload","isJoin":false},"key":"24c29d5f-1bce-3337-8f3b-e077068335ae","until":"2025-12-31T23:59:57Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.Invoices.call(Invoices.java:94)\n\tat dev.talma.upgrade.Invoices.lambda$upload$0(Invoices.java:85)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Invoices.upload(Invoices.java:82)\n\tat dev.talma.upgrade.Invoices.lambda$new$1(Invoices.java:49)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:56Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"upload","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 465995396616872738);
+INSERT INTO public.talma_state VALUES ('booking', 'late', 17, 3, '2026-01-01 00:10:00+00', NULL, '2027-01-10 05:41:43.45321+00', '{"id":"5e79354f-baec-43fc-b4ee-31761a773337","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after dev.talma.workflow.NothingToUndoException: no such payment","until":"2026-01-01T00:10:00Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"8941cfac-9639-3ec5-b853-62da82cc22f2","until":"2026-01-01T00:10:00Z","attempts":0,"failure":{"exception":"dev.talma.workflow.NothingToUndoException","message":"no such payment","trace":"dev.talma.workflow.NothingToUndoException: no such payment\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:75)\n\tat dev.talma.upgrade.Bookings.lambda$book$1(Bookings.java:54)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$undoOf$0(WorkflowFacade.java:292)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$registerUndo$0(WorkflowFacade.java:276)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 136863830167077382);
+INSERT INTO public.talma_state VALUES ('booking', 'hanging', 16, 5, '2026-01-01 00:00:00.966358+00', NULL, '2027-01-10 05:41:43.280601+00', '{"id":"19c0a573-f919-4aa5-ab5c-c7bdf4d0bc03","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"charge\", after java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S","until":"2026-01-01T00:00:00.966358932Z"},"pending":{"call":{"kind":"UNDO","name":"charge","isJoin":false},"key":"861fb70e-728d-37af-bfe9-87d2dfdedfa6","until":"2026-01-01T00:00:00.966358932Z","attempts":1,"failure":{"exception":"java.util.concurrent.TimeoutException","message":"The attempt has taken longer than PT2S","trace":"java.util.concurrent.TimeoutException: The attempt has taken longer than PT2S\n\tat dev.talma.workflow.internal.run.AttemptExecutor.late(AttemptExecutor.java:481)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.giveUp(AttemptExecutor.java:468)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$2(AttemptExecutor.java:282)\n\tat dev.talma.testkit.VirtualTime.runUntil(VirtualTime.java:462)\n\tat dev.talma.testkit.VirtualTime.move(VirtualTime.java:431)\n\tat dev.talma.testkit.VirtualTime.advance(VirtualTime.java:257)\n\tat dev.talma.upgrade.Bookings.write(Bookings.java:94)\n\tat dev.talma.upgrade.ReleasedDataWriter.write(ReleasedDataWriter.java:97)\n\tat dev.talma.upgrade.ReleasedDataWriter.writeInto(ReleasedDataWriter.java:70)\n\tat dev.talma.upgrade.ReleasedDataWriter.main(ReleasedDataWriter.java:47)","isFinal":false},"refusals":{},"since":"2025-12-31T23:59:58Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 136863830167077382);
+INSERT INTO public.talma_state VALUES ('booking', 'paid', 20, 4, NULL, NULL, '2027-01-10 05:41:43.863884+00', '{"id":"8228bbd2-a0fb-4747-8fc4-a27547c9bc2e","trace":{},"status":{"phase":"FAILED","detail":"no ticket","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 136863830167077382);
+INSERT INTO public.talma_state VALUES ('booking', 'offline', 18, 4, '2026-01-01 00:01:04.161+00', NULL, '2027-01-10 05:41:43.58909+00', '{"id":"4e93673a-dea6-4001-864a-12b7dd9c7fda","trace":{},"status":{"phase":"STUCK","detail":"the step \"ticket\" keeps failing: java.io.IOException: the printer is down","until":"2026-01-01T00:01:04.161Z"},"pending":{"call":{"kind":"STEP","name":"ticket","isJoin":false},"key":"314d2138-45dd-3588-956c-3c74bf0addf3","until":"2026-01-01T00:01:04.161Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the printer is down","trace":"java.io.IOException: the printer is down\n\tat dev.talma.upgrade.Bookings.call(Bookings.java:77)\n\tat dev.talma.upgrade.Bookings.lambda$book$3(Bookings.java:63)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Bookings.book(Bookings.java:63)\n\tat dev.talma.upgrade.Bookings.lambda$new$0(Bookings.java:41)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 136863830167077382);
+INSERT INTO public.talma_state VALUES ('seat', '12a', 21, 1, '2026-01-01 00:10:00+00', NULL, '2027-01-10 05:41:44.543569+00', '{"state":"held","data":0}', NULL, NULL, NULL, NULL, 2474365427716580433);
+INSERT INTO public.talma_state VALUES ('booking', 'unreleased', 19, 4, NULL, NULL, '2027-01-10 05:41:43.722332+00', '{"id":"1c751abc-39ab-473c-8ff2-995f7331e339","trace":{},"status":{"phase":"FAILED","detail":"The step \"seat\" has failed: java.io.IOException: the answer is lost","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":"these steps have failed or were cancelled, and the undo that their undoneBy names has not run: the step \"seat\"","legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 136863830167077382);
+INSERT INTO public.talma_state VALUES ('wishes', 'ada', 22, 1, NULL, NULL, '2027-01-10 05:41:44.57787+00', '{"items":["tea","tea"]}', NULL, NULL, NULL, NULL, 2474365427716580433);
+INSERT INTO public.talma_state VALUES ('deposit', '1', 38, 5, NULL, NULL, '2027-01-10 05:41:46.668152+00', '{"id":"12f800bc-fdf9-4a4e-88cd-c357097f1816","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"3aed7f5b-2e60-35c6-ac75-aff47895d754","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1196145488603736799);
+INSERT INTO public.talma_state VALUES ('vault', 'kim', 37, 3, '2026-01-01 00:00:10+00', '2026-01-01 00:10:00+00', '2027-01-10 05:41:45.922825+00', NULL, NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('till', 'north', 25, 2, NULL, NULL, '2027-01-10 05:41:44.618107+00', '5', NULL, NULL, NULL, NULL, 3983431740448891415);
+INSERT INTO public.talma_state VALUES ('locker', '1', 26, 1, '2026-01-01 00:05:00+00', NULL, '2027-01-10 05:41:45.287568+00', '{"state":"rented","data":0}', NULL, NULL, NULL, NULL, 1998753191186713701);
+INSERT INTO public.talma_state VALUES ('locker-fee', '1', 27, 1, NULL, NULL, '2027-01-10 05:41:45.326616+00', '{"cents":120}', NULL, NULL, NULL, NULL, 1998753191186713701);
+INSERT INTO public.talma_state VALUES ('locker-tenant', 'ada', 28, 1, NULL, NULL, '2027-01-10 05:41:45.347387+00', '{"name":" ada "}', NULL, NULL, NULL, NULL, 1998753191186713701);
+INSERT INTO public.talma_state VALUES ('locker-tenant', 'bob', 29, 1, NULL, NULL, '2027-01-10 05:41:45.497141+00', '{"name":"nobody","visits":0}', NULL, NULL, NULL, NULL, 3512661427273906839);
+INSERT INTO public.talma_state VALUES ('vault', 'ada', 30, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:45.704591+00', NULL, NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'bob', 31, 1, NULL, NULL, '2027-01-10 05:41:45.752338+00', '1', NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'eve', 32, 2, NULL, NULL, '2027-01-10 05:41:45.790278+00', '2', NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'lea', 33, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'joe', 34, 1, NULL, NULL, '2027-01-10 05:41:45.823017+00', '1', NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'max', 35, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('vault', 'zoe', 36, 2, NULL, NULL, '2027-01-10 05:41:45.876671+00', '2', NULL, NULL, NULL, NULL, 4500284499157684180);
+INSERT INTO public.talma_state VALUES ('label', '1', 43, 4, NULL, NULL, '2027-01-10 05:41:47.366151+00', '{"id":"7f7ea1a9-8331-4d05-8fab-0a53c7d26a24","trace":{},"status":{"phase":"ABANDONED","detail":"it was STUCK: the step \"print\" waits for help: java.io.IOException: no paper; not undone: the step \"print\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"7f7ea1a9-8331-4d05-8fab-0a53c7d26a24","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"5a62197d-3484-394d-af51-184bddc1b01f","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2937910595606369249);
+INSERT INTO public.talma_state VALUES ('deposit-bank', 'ada', 42, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:46.524629+00', NULL, NULL, NULL, NULL, NULL, 1196145488603736799);
+INSERT INTO public.talma_state VALUES ('label', 'reprint', 45, 4, NULL, NULL, '2027-01-10 05:41:47.563904+00', '{"id":"03085a56-1959-4a37-af75-0e9fb257fd6e","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"7e9d3fc0-f3e8-3f24-a25c-5642ff0db3aa","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"2","calls":1,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"331e4847-ae0c-32d3-ba70-bdc80729419d":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[]},"origin":"2","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2937910595606369249);
+INSERT INTO public.talma_state VALUES ('label', '2', 44, 4, NULL, NULL, '2027-01-10 05:41:47.555934+00', '{"id":"03085a56-1959-4a37-af75-0e9fb257fd6e","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as label:reprint","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"reprint","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"03085a56-1959-4a37-af75-0e9fb257fd6e","calls":[{"call":{"kind":"STEP","name":"print","isJoin":false},"key":"331e4847-ae0c-32d3-ba70-bdc80729419d","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"no paper","trace":"java.io.IOException: no paper\n\tat dev.talma.upgrade.Labels.lambda$print$0(Labels.java:33)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Labels.print(Labels.java:28)\n\tat dev.talma.upgrade.Labels.lambda$new$0(Labels.java:22)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2937910595606369249);
+INSERT INTO public.talma_state VALUES ('insurer', 'north', 47, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('insurer', 'south', 48, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('claim', 'rejected', 52, 3, '2026-01-01 00:00:00.985241+00', NULL, '2027-01-10 05:41:48.58876+00', '{"id":"b634f8e4-d554-4eb8-af20-27e830230550","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"review\", after java.lang.IllegalArgumentException: not covered","until":"2026-01-01T00:00:00.985241429Z"},"pending":{"call":{"kind":"STEP","name":"review","isJoin":false},"key":"30378633-c5b8-300d-9af8-ba3bb9c3206c","until":"2026-01-01T00:00:00.985241429Z","attempts":1,"failure":{"exception":"java.lang.IllegalArgumentException","message":"not covered","trace":"java.lang.IllegalArgumentException: not covered\n\tat dev.talma.upgrade.Claims.handle(Claims.java:54)\n\tat dev.talma.StatefulHandler.handle(StatefulHandler.java:42)\n\tat dev.talma.internal.HandlerCell.handle(HandlerCell.java:451)\n\tat dev.talma.internal.HandlerCell.handleNext(HandlerCell.java:416)\n\tat dev.talma.internal.HandlerCell.run(HandlerCell.java:319)\n\tat dev.talma.internal.HandlerCell.activate(HandlerCell.java:226)\n\tat dev.talma.internal.dispatch.Worker.execute(Worker.java:198)\n\tat dev.talma.internal.dispatch.Worker.work(Worker.java:178)\n\tat dev.talma.internal.dispatch.Worker.run(Worker.java:126)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{"65d5e08e-d749-3f07-a06a-cb68133593a7":1},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"review","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('claim', 'calls', 46, 6, NULL, NULL, '2027-01-10 05:41:48.377943+00', '{"id":"402fdf1c-ceb3-4576-b7ef-ce87c2ed5733","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"54b3460a-ea2d-352b-b278-3ed4768e8a72","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('claim', 'erased', 51, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:48.40513+00', NULL, NULL, NULL, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('insurer', 'east', 53, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:48.559216+00', NULL, NULL, NULL, NULL, NULL, 3574582372320679310);
+INSERT INTO public.talma_state VALUES ('purse-computed', 'ada', 57, 1, NULL, NULL, '2027-01-10 05:41:49.971133+00', '{"uses":1,"cents":700,"euros":7}', NULL, NULL, NULL, NULL, 796617832821984874);
+INSERT INTO public.talma_state VALUES ('terminal', '1', 54, 4, NULL, NULL, '2027-01-10 05:41:48.961547+00', '0', NULL, NULL, NULL, NULL, 2669731873390898624);
+INSERT INTO public.talma_state VALUES ('pantry', 'ada', 55, 1, NULL, NULL, '2027-01-10 05:41:49.38493+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 3023838639735195155);
+INSERT INTO public.talma_state VALUES ('cellar', 'ada', 56, 1, NULL, NULL, '2027-01-10 05:41:49.451475+00', '{"shelves":["rice",null],"prices":{"rice":3,"salt":null},"recent":["tea","oil","tea"],"wanted":["milk","eggs"],"sizes":["SMALL","LARGE"],"jars":{"MEDIUM":2}}', NULL, NULL, NULL, NULL, 3023838639735195155);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'ada', 59, 1, NULL, NULL, '2027-01-10 05:41:50.149122+00', '{"uses":1,"cents":0,"fax":"555"}', NULL, NULL, NULL, NULL, 796617832821984874);
+INSERT INTO public.talma_state VALUES ('purse-hidden', 'ada', 60, 1, NULL, NULL, '2027-01-10 05:41:50.199715+00', '{"uses":1,"pin":4711}', NULL, NULL, NULL, NULL, 796617832821984874);
+INSERT INTO public.talma_state VALUES ('purse-renamed', 'bob', 61, 1, NULL, NULL, '2027-01-10 05:41:50.531589+00', '{"uses":1,"balance":700}', NULL, NULL, NULL, NULL, 2619617652829518940);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'bob', 62, 1, NULL, NULL, '2027-01-10 05:41:50.613368+00', '{"uses":1,"cents":0}', NULL, NULL, NULL, NULL, 2619617652829518940);
+INSERT INTO public.talma_state VALUES ('purse-ordered', 'eve', 63, 1, NULL, NULL, '2027-01-10 05:41:51.059+00', '{"uses":1,"cents":0,"mail":"eve@example.com"}', NULL, NULL, NULL, NULL, 2518532413597046718);
+INSERT INTO public.talma_state VALUES ('subscription', 'paid', 64, 2, NULL, NULL, '2027-01-10 05:41:51.674274+00', '{"state":"open","data":0,"enterTimeouts":{"state":"open","areSet":true,"anyLeft":false}}', NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription', 'renewed', 65, 3, '2026-01-01 00:00:20+00', NULL, '2027-01-10 05:41:51.771775+00', '{"state":"open","data":0,"enterTimeouts":{"state":"open","areSet":true,"anyLeft":true}}', NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-billing', 'fee', 70, 5, NULL, NULL, '2027-01-10 05:41:52.415329+00', '{"id":"2d340ace-d753-4af2-b3b2-48b385992340","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"a4108050-4b18-3f48-87c1-505d8dd11e05","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-billing', 'loop', 66, 4, NULL, NULL, '2027-01-10 05:41:51.9453+00', '{"id":"5272ea51-1d69-4edb-9ece-098d44bf143b","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"String\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"String","isJoin":false},"key":"a0dc3c98-4351-3f63-823a-e5654e8757a1","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"bob","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-account', 'ada', 67, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-account', 'bob', 69, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-account', 'sales', 68, 2, NULL, NULL, '2027-01-10 05:41:52.117661+00', '1800', NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('subscription-account', 'fees', 73, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:52.3864+00', NULL, NULL, NULL, NULL, NULL, 643578094839212343);
+INSERT INTO public.talma_state VALUES ('refund', 'ada', 74, 1, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:52.89+00', NULL, NULL, NULL, NULL, NULL, 2839119382179857423);
+INSERT INTO public.talma_state VALUES ('shipment', 'of ada', 77, 2, NULL, NULL, '2027-01-10 05:41:53.769629+00', '{"id":"04654aaf-52b8-4661-a606-23c3e4ea9693","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"acda335b-6b78-36a8-be45-0b52f580f074","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"ada"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"196e8e63-3e52-3f79-a261-5d0c17bffb69":{"actor":"196e8e63-3e52-3f79-a261-5d0c17bffb69","id":"3b63b6e1-d681-4892-ae51-c335683ed07a","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('basket', 'ada', 76, 2, NULL, NULL, '2027-01-10 05:41:53.855777+00', '1', NULL, NULL, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'of bob', 79, 2, NULL, NULL, '2027-01-10 05:41:53.877039+00', '{"id":"3d38c0c0-faa6-4c25-b24d-24c942ed0078","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"cfb2bfef-cefd-3087-848e-27eb848d8d93","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"basket","name":"bob"},"before":"{\"type\":\"Shipped\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd":{"actor":"ed90346d-8ceb-3405-9b8c-15ae0d2e5abd","id":"829903d5-7365-407f-8361-6467dfda70d2","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('basket', 'bob', 81, 0, NULL, '2026-01-01 00:10:00+00', '2027-01-10 05:41:53.978772+00', NULL, NULL, NULL, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'legacy', 92, 5, NULL, NULL, '2027-01-10 05:41:55.807605+00', '{"id":"6ee28983-386c-48cd-86d5-3f18e5ff7192","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"; compensation is pending until flow.compensate(), a pivot or the return for the step \"charge\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"5eb5f5e9-f031-338d-af06-a910eb95b5ba","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":0,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"BA==","starters":null,"remains":null,"callers":{"first":1,"retried":[]}}', 'WAITING', false, NULL, NULL, 3683255371453767671);
+INSERT INTO public.talma_state VALUES ('shipment', 'charged', 82, 6, NULL, NULL, '2027-01-10 05:41:54.327826+00', '{"id":"a12c5b41-14a7-41b5-979f-f763a5618f68","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as shipment:charged fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"charged fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'only parcel', 85, 4, NULL, NULL, '2027-01-10 05:41:54.512685+00', '{"id":"5258bf23-899b-408d-84da-8c582991bf51","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":{"parents":{"9362dd1a-7c69-428e-a8d2-b7a6bc596a42":"shipment:first run"},"holders":{},"told":[],"lives":{}},"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'charged fork', 83, 4, '2026-01-01 00:01:00+00', NULL, '2027-01-10 05:41:54.34017+00', '{"id":"a12c5b41-14a7-41b5-979f-f763a5618f68","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug before the first step","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug before the first step","trace":"java.lang.IllegalStateException: a bug before the first step\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:122)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":{"name":"charged","calls":3,"changes":[],"effects":{},"succeeded":["3c5d35ce-0ece-389c-8c2e-edc3700f5247"],"undos":{},"firstUses":{"3c5d35ce-0ece-389c-8c2e-edc3700f5247":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{"3c5d35ce-0ece-389c-8c2e-edc3700f5247":{"type":"-","json":"null"}},"inputs":{},"tied":[1]},"origin":"charged","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'first run', 84, 9, NULL, NULL, '2027-01-10 05:41:54.654963+00', '{"id":"9362dd1a-7c69-428e-a8d2-b7a6bc596a42","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{"047fbe0a-7e33-3107-92d0-9d2d3fb616ae":"NO"},"successor":"second run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":{"hasPivot":true,"hasUndos":false,"isDoubtful":false,"running":[],"differsByTime":null},"callers":null}', 'FAILED', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('wallet', 'dave', 257, 1, NULL, NULL, '2027-01-10 05:42:01.298632+00', '{"entries":["gift"],"balance":7,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('shipment', 'second run', 86, 6, NULL, NULL, '2027-01-10 05:41:54.734339+00', '{"id":"794e6295-2cbe-4175-9ce7-85de626d3348","trace":{},"status":{"phase":"FAILED","detail":"no invoice","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"first run","fork":null,"restart":null,"undone":{},"successor":"third run","earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'signalled', 88, 3, NULL, NULL, '2027-01-10 05:41:54.805907+00', '{"id":"1b580538-7435-4571-9851-1846ce77a011","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"54dae8af-65eb-3ed9-a226-e1e09dc8987a","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":2,"retried":[{"place":2,"caller":"d9128b74-51b5-33af-8bb6-4507ed1128d0"}]}}', 'WAITING', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'third run', 87, 4, NULL, NULL, '2027-01-10 05:41:54.735735+00', '{"id":"89b659e1-aff1-444a-9bcc-9a95805b8255","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Go\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Go","isJoin":false},"key":"4e95dd53-b97c-3901-add3-c64a6b633ed2","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":"second run","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":["first run"]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('shipment', 'unread', 91, 5, NULL, NULL, '2027-01-10 05:41:54.911759+00', '{"id":"aecf12e0-04e5-4f4f-8d90-32053691e0d8","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.lang.String","json":"\"shipped\""},"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[3],"abandoned":null},"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'DONE', false, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('till', 'south', 90, 1, NULL, NULL, '2027-01-10 05:41:54.794822+00', '1', NULL, NULL, NULL, NULL, 1031510206183164684);
+INSERT INTO public.talma_state VALUES ('parcel', 'counted', 107, 1, '2026-01-01 01:30:00+00', NULL, '2027-01-10 05:41:59.037517+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('parcel', 'p2', 95, 1, NULL, NULL, '2027-01-10 05:41:56.388866+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('projection-log', 'driver', 96, 1, NULL, NULL, '2027-01-10 05:41:56.437607+00', '0', NULL, NULL, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('parcel', 'log', 98, 2, NULL, NULL, '2027-01-10 05:41:56.673106+00', '{"place":"nowhere","notes":["p1 depot","p2 depot"]}', NULL, NULL, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('projection-log', 'of parcel', 97, 3, NULL, NULL, '2027-01-10 05:41:56.702195+00', '2', NULL, NULL, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('closed-job', 'undoing', 99, 12, '2025-12-31 23:00:06.753758+00', NULL, '2027-01-10 05:41:57.064223+00', '{"id":"23d2af0e-df6e-4494-9275-fd9f3ec23e76","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the undo \"hotel\", after java.io.IOException: the service is down","until":"2025-12-31T23:00:06.753758637Z"},"pending":{"call":{"kind":"UNDO","name":"hotel","isJoin":false},"key":"3055a36f-3863-3322-acdc-b47971c061d8","until":"2025-12-31T23:00:06.753758637Z","attempts":3,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$book$0(Jobs.java:184)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$addUntied$0(UndoRegistry.java:76)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$attempts$0(UndoRegistry.java:193)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.UndoRegistry.lambda$perform$0(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.resultOf(CallRecorder.java:244)\n\tat dev.talma.workflow.internal.run.UndoRegistry.perform(UndoRegistry.java:186)\n\tat dev.talma.workflow.internal.run.UndoRegistry.rollBack(UndoRegistry.java:176)\n\tat dev.talma.workflow.internal.run.Rollback.undo(Rollback.java:86)\n\tat dev.talma.workflow.internal.run.Rollback.forEach(Rollback.java:68)\n\tat dev.talma.workflow.internal.run.Rollback.run(Rollback.java:57)\n\tat dev.talma.workflow.internal.run.Execution.lambda$afterException$2(Execution.java:95)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.afterException(Execution.java:95)","isFinal":false},"refusals":{},"since":"2025-12-31T23:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('closed-job', 'closed', 100, 3, '2025-12-31 23:00:13+00', NULL, '2027-01-10 05:41:57.153604+00', '{"id":"6c11f920-500b-49c7-98e2-8570facb5c5d","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 3928987368134798417);
+INSERT INTO public.talma_state VALUES ('bank', 'limit', 104, 5, NULL, NULL, '2027-01-10 05:42:00.780095+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":3,"serial":1,"holders":[{"ticket":{"workflow":{"type":"order","name":"holder"},"id":"b07e88fc-db54-34a3-a8b0-47b613968a78","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":"2026-01-01T00:05:30Z"}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('parcel', 'p3', 103, 1, NULL, NULL, '2027-01-10 05:41:58.908284+00', '{"place":"depot","notes":[]}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('shipment', 'exchange', 109, 2, '2026-01-01 00:00:01.088208+00', NULL, '2027-01-10 05:41:54.814428+00', '{"id":"65ae598e-f7b2-456e-8be0-436df1d09982","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"convert\", after java.io.IOException: the mail server is down","until":"2026-01-01T00:00:01.088208286Z"},"pending":{"call":{"kind":"STEP","name":"convert","isJoin":false},"key":"ffd7d329-c7af-317f-9046-8f8c852f6923","until":"2026-01-01T00:00:01.088208286Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the mail server is down","trace":"java.io.IOException: the mail server is down\n\tat dev.talma.upgrade.Shipments.failAtFirstRate(Shipments.java:148)\n\tat dev.talma.upgrade.Shipments.convert(Shipments.java:143)\n\tat dev.talma.upgrade.Shipments.lambda$ship$0(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:278)\n\tat dev.talma.workflow.Workflow.run(Workflow.java:306)\n\tat dev.talma.upgrade.Shipments.ship(Shipments.java:111)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"convert","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('desk', 'limit', 105, 3, NULL, NULL, '2027-01-10 05:42:00.881523+00', '{"rules":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"declared":{"running":1,"runningPerKey":null,"rate":null,"ratePerKey":null},"waiting":1,"serial":1,"holders":[{"ticket":{"workflow":{"type":"limited-order","name":"served"},"id":"22ad1a9e-f348-4f65-8c91-93674ecf6f7d","key":-6232971331865394562,"priority":0},"serial":1,"isOffer":false,"since":"2026-01-01T00:00:00Z","until":null}],"window":{"parts":[]},"windows":{}}', 'LIMIT', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('parcel', 'told', 110, 0, NULL, '2026-01-01 00:10:00+00', '2026-01-01 00:00:00+00', NULL, NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('parcel', 'reminded', 111, 2, NULL, NULL, '2027-01-10 05:41:59.211902+00', '{"place":"nowhere","notes":[]}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('parcel', 'p1', 102, 5, NULL, NULL, '2027-01-10 05:41:59.21837+00', '{"place":"van","notes":[]}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('inspection', 'job', 106, 2, '2026-01-01 00:30:00+00', '2026-01-01 00:10:00+00', '2027-01-10 05:42:01.01821+00', NULL, NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'retrying', 115, 4, '2026-01-01 01:00:00+00', NULL, '2027-01-10 05:41:59.475727+00', '{"id":"784d947c-2b5b-4307-9146-ae69561f9cbc","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"part\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"STEP","name":"part","isJoin":false},"key":"9f205b8e-5bcb-3b40-b3bc-859b9874fda1","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenWork.call(OpenWork.java:51)\n\tat dev.talma.upgrade.Jobs.lambda$step$0(Jobs.java:221)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Jobs.step(Jobs.java:218)\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:151)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'ended', 112, 4, NULL, NULL, '2027-01-10 05:41:59.317957+00', '{"id":"f52aeeb9-4f8e-4923-9399-c862fcee2cbb","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'asleep', 113, 2, '2026-01-02 00:00:00+00', NULL, '2027-01-10 05:41:59.350189+00', '{"id":"330f506b-057d-4255-8a81-71ee0aef5f75","trace":{},"status":{"phase":"WAITING","detail":"the sleep \"pause\"","until":"2026-01-02T00:00:00Z"},"pending":{"call":{"kind":"SLEEP","name":"pause","isJoin":false},"key":"88ac4352-a799-3c66-95d8-970a07c90936","until":"2026-01-02T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'receiving', 114, 3, NULL, NULL, '2027-01-10 05:41:59.411604+00', '{"id":"8fadaf90-18b6-49f7-88ac-7c31a3d1129c","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"7db346e2-7923-3486-8c15-b49ced80913e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":{"first":3,"retried":[]}}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'paid/till', 118, 1, NULL, NULL, '2027-01-10 05:41:59.580341+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'booked', 116, 5, NULL, NULL, '2027-01-10 05:41:59.528288+00', '{"id":"acec33de-d7e7-498e-b2e1-b388f9f079e5","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"5d1768d5-b320-32fd-b866-cf1376f67613","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'paid', 117, 5, NULL, NULL, '2027-01-10 05:41:59.639002+00', '{"id":"607ddec7-a6dc-4d20-aaf8-da05d5a8a6e9","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"d3bb26d6-cf83-3502-980e-3303a76b107f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'parent', 119, 4, NULL, NULL, '2027-01-10 05:41:59.795298+00', '{"id":"5fd5d036-9bc5-4b0f-83da-f2b943cd5df3","trace":{},"status":{"phase":"WAITING","detail":"the wait for the workflow \"job:parent/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"job:parent/child","isJoin":false},"key":"09781093-1db7-3a08-afb8-3e4a7a2865e0","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'parent/child', 120, 4, NULL, NULL, '2027-01-10 05:41:59.694998+00', '{"id":"6bc2658b-0870-42e9-857c-247f0c48d8d6","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"4b7c35e8-e112-3238-bb92-54ec606028f1","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"5fd5d036-9bc5-4b0f-83da-f2b943cd5df3 job:parent/child"},{"type":"Parent","actor":{"type":"job","name":"parent"},"key":"09781093-1db7-3a08-afb8-3e4a7a2865e0"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{"5fd5d036-9bc5-4b0f-83da-f2b943cd5df3":"job:parent"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'late-parent', 121, 5, NULL, NULL, '2027-01-10 05:41:59.849763+00', '{"id":"c2dcc0bb-52d7-4300-9dae-dfdcfe5a6658","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"c75fe33d-75fd-3dba-b3d2-e513b3b00721","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('client', 'grace', 123, 2, NULL, NULL, '2027-01-10 05:41:59.901103+00', '{"all":[]}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'late-parent/child', 122, 5, NULL, NULL, '2027-01-10 05:41:59.758848+00', '{"id":"36c287fd-76b1-471d-a553-0b18e823069d","trace":{},"status":{"phase":"DONE","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":{"type":"java.util.List<java.lang.String>","json":"[\"first by old\",\"last by old\"]"},"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":null,"starters":null,"remains":null,"callers":null}', 'DONE', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'ordered', 124, 2, NULL, NULL, '2027-01-10 05:41:59.799577+00', '{"id":"cb097a22-e9da-4513-b44e-a5b3385f6d9c","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"ed572831-799c-33e4-803e-4962ec33fd89","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Starter","actor":{"type":"client","name":"grace"},"before":"{\"type\":\"Ended\",\"outcome\":","after":"}"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":{"parents":{},"holders":{},"told":[],"lives":{"d7436d2d-f88d-3937-8196-cee63fbc7fe1":{"actor":"d7436d2d-f88d-3937-8196-cee63fbc7fe1","id":"b7a01ee9-bbda-406f-9f27-ed7c06a8c428","erasures":0}}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'changed', 125, 3, NULL, NULL, '2027-01-10 05:41:59.830844+00', '{"id":"5ef32809-91ec-4918-8888-9364bc35fdd7","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"9d17ce6f-757d-393f-9c30-7bb55b171ece","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('limited-job', 'queued', 136, 1, NULL, NULL, '2027-01-10 05:42:00.084165+00', '{"id":"c3cf58f5-75fb-42c4-8571-be692a0e9eba","trace":{},"status":{"phase":"RUNNING","detail":"queued by withMaxRunning","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'crashed', 128, 3, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:41:59.93757+00', '{"id":"01632e95-3cdb-41ed-a112-ff41018ad551","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'paying', 265, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:41:59.970184+00', '{"id":"984f8285-c935-4690-b04d-7b60091260bf","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'paying/till', 130, 2, NULL, NULL, '2027-01-10 05:41:59.9899+00', '{"entries":["payment"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('limited-job', 'admitted', 132, 4, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:00.070453+00', '{"id":"69d406ed-cbd9-4255-a47b-8bfead35e524","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"first","isJoin":false}}},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'family/child', 147, 4, NULL, NULL, '2027-01-10 05:42:00.32662+00', '{"id":"7cd6fa18-4377-4565-a487-0276107eb31d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"97adae33-8d8b-377f-bb95-48b6eaf5758c","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[{"type":"Parent","actor":{"type":"order","name":"family"},"key":"e93dd04a-bcdb-429f-805a-c506e4300182 order:family/child"}],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":{"parents":{"e93dd04a-bcdb-429f-805a-c506e4300182":"order:family"},"holders":{"e93dd04a-bcdb-429f-805a-c506e4300182":"order:family"},"told":[],"lives":{}},"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'unchanged', 126, 2, NULL, NULL, '2027-01-10 05:41:59.865129+00', '{"id":"4a977a4d-2287-4de9-aa06-38cf9c5ec5f9","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"f85d2411-ec00-3b96-890c-d6d3c0ed52d5","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('job', 'stuck', 127, 2, '2026-01-01 00:01:00+00', NULL, '2027-01-10 05:41:59.905395+00', '{"id":"86b14de4-d6ff-4527-bf77-f0be716cc534","trace":{},"status":{"phase":"STUCK","detail":"java.lang.IllegalStateException: a bug","until":"2026-01-01T00:01:00Z"},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":{"exception":"java.lang.IllegalStateException","message":"a bug","trace":"java.lang.IllegalStateException: a bug\n\tat dev.talma.upgrade.Jobs.middle(Jobs.java:175)\n\tat dev.talma.upgrade.Jobs.run(Jobs.java:137)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)\n\tat dev.talma.workflow.internal.run.MessageGuard.around(MessageGuard.java:53)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$1(Execution.java:56)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.Execution.run(Execution.java:56)\n\tat dev.talma.workflow.internal.run.Runner.executeUntilEnd(Runner.java:76)\n\tat dev.talma.workflow.internal.run.Runner.lambda$run$0(Runner.java:32)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.Runner.run(Runner.java:25)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('till', 'east', 234, 1, NULL, NULL, '2027-01-10 05:42:01.14626+00', '0', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'Zoë O''Neill/"東京" 🙂', 242, 1, NULL, NULL, '2027-01-10 05:42:01.197889+00', '{"entries":[],"balance":0,"profile":{"note":"two\nlines \\ Zoë O''Neill/\"東京\" 🙂","level":"GOLD","since":"2020-02-29T12:00:00.123456789Z","number":9223372036854775807,"limits":{"day":100.50},"partner":"wallet:ada"}}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('guest', 'gil', 245, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 05:42:01.222021+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'erin', 249, 1, '2026-01-01 01:00:00+00', NULL, '2027-01-10 05:42:01.238623+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'finn', 251, 1, '2026-01-01 02:00:00+00', NULL, '2027-01-10 05:42:01.251198+00', '{"entries":[],"balance":0,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'bob', 254, 1, NULL, NULL, '2027-01-10 05:42:01.1817+00', '{"entries":["opening"],"balance":5,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'parallel', 138, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:00.191588+00', '{"id":"6bf70fe7-b390-431e-997c-dee1ba0a3535","trace":{},"status":{"phase":"RUNNING","detail":"the step \"risk\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"stock and risk and tax","isJoin":true},"key":"7ae6edfa-12b2-311c-8702-5f76f40aad69","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"7ae6edfa-12b2-311c-8702-5f76f40aad69","since":"2026-01-01T00:00:00Z","entries":8,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":{"phase":"WAITING","detail":"the wait for \"stock and risk and tax\"","until":null},"branches":{"52a71e25-4fcd-3c30-bef3-45fd4e2ef0b3":{"pending":{"call":{"kind":"STEP","name":"tax","isJoin":false},"key":"52a71e25-4fcd-3c30-bef3-45fd4e2ef0b3","until":"2026-01-01T01:00:00Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$async$0(Orders.java:117)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$1(WorkflowFacade.java:359)\n\tat dev.talma.workflow.internal.run.WrapperInvoker.around(WrapperInvoker.java:24)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$async$0(WorkflowFacade.java:354)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$1(ParallelCode.java:43)\n\tat dev.talma.workflow.internal.run.RunTask.perform(RunTask.java:22)\n\tat dev.talma.workflow.internal.run.ParallelCode.lambda$runner$0(ParallelCode.java:32)\n\tat dev.talma.admin.LogSubject$Loop.run(LogSubject.java:23)\n\tat dev.talma.internal.LoopCell.oneRun(LoopCell.java:188)\n\tat dev.talma.internal.LoopCell.live(LoopCell.java:145)\n\tat dev.talma.internal.LoopCell.run(LoopCell.java:135)\n\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:460)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"next":"BEGUN","pause":{"phase":"WAITING","detail":"the next attempt of the step \"tax\", after java.io.IOException: the service is down","until":"2026-01-01T01:00:00Z"},"finishing":null,"wanted":null,"numbers":null,"wholeFailure":null}},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Dg==","starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'family', 146, 5, NULL, NULL, '2027-01-10 05:42:00.428833+00', '{"id":"e93dd04a-bcdb-429f-805a-c506e4300182","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"order:family/child\"","until":null},"pending":{"call":{"kind":"AWAIT","name":"order:family/child","isJoin":true},"key":"8c84b035-7d33-3577-9125-2df65005d3eb","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"8c84b035-7d33-3577-9125-2df65005d3eb","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":"e93dd04a-bcdb-429f-805a-c506e4300182 order:family/child"}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"START","name":"order:family/child","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'offered', 143, 3, '2026-01-04 00:00:00+00', NULL, '2027-01-10 05:42:00.239587+00', '{"id":"d580d415-bd55-46f8-afbc-181dacc47661","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"Approved or offer\"","until":"2026-01-04T00:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"Approved or offer","isJoin":true},"key":"031346ca-bd77-3c01-8f2d-4cd0067dda12","until":"2026-01-04T00:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"031346ca-bd77-3c01-8f2d-4cd0067dda12","since":"2026-01-01T00:00:00Z","entries":4,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'helpless', 151, 3, NULL, NULL, '2027-01-10 05:42:00.36726+00', '{"id":"8b769025-0d93-4fca-a18d-1a7cc233f3bd","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"2edc4191-5961-336f-86d3-b08838b7167d","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'fork', 164, 5, NULL, NULL, '2027-01-10 05:42:00.553109+00', '{"id":"f3bbbb09-c88b-4d0b-8f9a-bf3b2a8b17e0","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"dd43ea0b-76a1-3731-9699-8d4007152455","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":1,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":1,"call":{"kind":"STEP","name":"ship","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":{"name":"origin","calls":2,"changes":[],"effects":{},"succeeded":[],"undos":{},"firstUses":{"27e751fb-23f7-32e0-8c34-230ca6413df1":"2026-01-01T00:00:00Z"},"refusals":{},"children":[],"replies":{},"inputs":{},"tied":[1]},"origin":"origin","fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'pivot-stuck', 174, 3, NULL, NULL, '2027-01-10 05:42:00.621679+00', '{"id":"051fc76e-cd93-463d-8e62-7b26016815ae","trace":{},"status":{"phase":"STUCK","detail":"the step \"ship\" waits for help: java.io.IOException: the service is down","until":null},"pending":{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"fd30f6e7-d7b3-3eda-8b05-d7614a2d74a0","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'STUCK', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'declined', 159, 4, NULL, NULL, '2027-01-10 05:42:00.466343+00', '{"id":"2d9e3154-7a31-45fd-b215-8422e1715372","trace":{},"status":{"phase":"FAILED","detail":"The step \"ship\" has failed: no such address","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":null,"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'FAILED', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'origin', 154, 5, NULL, NULL, '2027-01-10 05:42:00.5303+00', '{"id":"f3bbbb09-c88b-4d0b-8f9a-bf3b2a8b17e0","trace":{},"status":{"phase":"ABANDONED","detail":"it goes on as order:fork","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":null,"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":"fork","restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":{"id":"f3bbbb09-c88b-4d0b-8f9a-bf3b2a8b17e0","calls":[{"call":{"kind":"STEP","name":"ship","isJoin":false},"key":"27e751fb-23f7-32e0-8c34-230ca6413df1","until":null,"attempts":1,"failure":{"exception":"java.io.IOException","message":"the service is down","trace":"java.io.IOException: the service is down\n\tat dev.talma.upgrade.OpenOrders.call(OpenOrders.java:40)\n\tat dev.talma.upgrade.Orders.call(Orders.java:132)\n\tat dev.talma.upgrade.Orders.lambda$step$0(Orders.java:121)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:133)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.step(WorkflowFacade.java:128)\n\tat dev.talma.workflow.Workflow.step(Workflow.java:164)\n\tat dev.talma.upgrade.Orders.step(Orders.java:121)\n\tat dev.talma.upgrade.Orders.ship(Orders.java:101)\n\tat dev.talma.upgrade.Orders.run(Orders.java:88)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null}]}},"ended":"2026-01-01T00:00:00Z","tied":"Ag==","starters":null,"remains":null,"callers":null}', 'ABANDONED', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('limited-order', 'served', 197, 5, NULL, NULL, '2027-01-10 05:42:00.865671+00', '{"id":"22ad1a9e-f348-4f65-8c91-93674ecf6f7d","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"dbafa31d-b66c-37f7-8a90-96f7420f017e","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"charge","isJoin":false}}},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":null,"permit":{"limit":"desk","ticket":"22ad1a9e-f348-4f65-8c91-93674ecf6f7d","serial":1},"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('rental', 'overdrawn', 209, 3, NULL, NULL, '2027-01-10 05:42:00.975091+00', '{"id":"e65a91c5-1ba7-4deb-8ca5-203b6c2eb8f2","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"5f725a08-9663-34e2-92b2-0de651c07dbb","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Bg==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('rental', 'offline', 207, 3, '2026-01-01 00:00:00.992254+00', NULL, '2027-01-10 05:42:00.962083+00', '{"id":"581a624a-571b-4d5d-a7d5-feb6f06ed282","trace":{},"status":{"phase":"WAITING","detail":"the next attempt of the step \"card\", after java.io.IOException: the bank is down","until":"2026-01-01T00:00:00.992254692Z"},"pending":{"call":{"kind":"STEP","name":"card","isJoin":false},"key":"cc604af7-c08a-3dcd-ae03-31efde6cae62","until":"2026-01-01T00:00:00.992254692Z","attempts":1,"failure":{"exception":"java.io.IOException","message":"the bank is down","trace":"java.io.IOException: the bank is down\n\tat dev.talma.upgrade.Rentals.call(Rentals.java:110)\n\tat dev.talma.upgrade.Rentals.lambda$pay$0(Rentals.java:103)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$run$0(WorkflowFacade.java:202)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$run$0(AttemptExecutor.java:381)\n\tat dev.talma.workflow.WorkflowType$Options$1.around(WorkflowType.java:689)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.run(AttemptExecutor.java:381)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.lambda$attempt$3(AttemptExecutor.java:303)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:302)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.attempt(AttemptExecutor.java:247)\n\tat dev.talma.workflow.internal.run.AttemptExecutor.make(AttemptExecutor.java:145)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.lambda$perform$0(WorkflowFacade.java:257)\n\tat dev.talma.workflow.internal.run.CallRecorder.stored(CallRecorder.java:257)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.perform(WorkflowFacade.java:256)\n\tat dev.talma.workflow.internal.run.WorkflowFacade.run(WorkflowFacade.java:206)\n\tat dev.talma.upgrade.Rentals.pay(Rentals.java:101)\n\tat dev.talma.upgrade.Rentals.rent(Rentals.java:88)\n\tat dev.talma.upgrade.Rentals.lambda$new$0(Rentals.java:63)\n\tat dev.talma.workflow.internal.run.Execution.lambda$run$0(Execution.java:55)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.callWithoutScope(ScopedValueContainer.java:162)\n\tat java.base/jdk.internal.vm.ScopedValueContainer.call(ScopedValueContainer.java:147)\n\tat java.base/java.lang.ScopedValue$Carrier.call(ScopedValue.java:419)\n\tat dev.talma.plumbing.OutputGuard.with(OutputGuard.java:40)","isFinal":false},"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'pivoted', 171, 3, NULL, NULL, '2027-01-10 05:42:00.595562+00', '{"id":"be33187d-d135-4eb0-a4e2-b669a82a8d3a","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Approved\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Approved","isJoin":false},"key":"25b52849-8d42-3e4e-bcb5-d0e8c24e8f86","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'importing', 178, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:00.689658+00', '{"id":"4f6b09f6-9870-4321-8305-4259d071e67a","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":{"type":"java.lang.Integer","json":"2"},"checkpoints":{"b755d5c0-8621-3565-916f-c93816acab11":{"type":"java.lang.Integer","json":"2"}},"ticket":null,"permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":null,"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'holder', 184, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:00.705288+00', '{"id":"d146f750-1e73-4569-ad01-e2b0b93b899f","trace":{},"status":{"phase":"RUNNING","detail":"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'RUNNING', true, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'waiter-b', 188, 2, NULL, NULL, '2027-01-10 05:42:00.755143+00', '{"id":"25560573-99ff-4fd1-bc8d-4aacfd9b5041","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"b6e9a450-eabc-3ab5-8eed-03172e9bd293","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'waiter-a', 191, 2, NULL, NULL, '2027-01-10 05:42:00.766579+00', '{"id":"46ee1614-3999-4a2b-b57a-347b59192f5a","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"25671cc6-7db7-3c5d-adbb-693a9d7817ef","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('order', 'urgent', 193, 2, NULL, NULL, '2027-01-10 05:42:00.786121+00', '{"id":"b08e9e17-e4c4-430e-a17f-4e807a6664f7","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"bank\" for the step \"pay\"","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"28223a52-c983-3445-94d2-95363289e493","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"bank","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('limited-order', 'next', 202, 2, NULL, NULL, '2027-01-10 05:42:00.888159+00', '{"id":"1c4f793a-c08d-44d7-98c7-10a672a55c4a","trace":{},"status":{"phase":"WAITING","detail":"a permit of the limit \"desk\" for the workflow","until":null},"pending":null,"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"NOT_BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":{"own":null,"branches":{},"published":null,"checkpoints":{},"ticket":"1c4f793a-c08d-44d7-98c7-10a672a55c4a","permit":null,"bug":null,"lineage":{"keys":{},"past":null,"origin":null,"fork":null,"restart":null,"undone":{},"successor":null,"earlierOrigins":[]},"wanted":{"limit":"desk","key":-6232971331865394562},"cancels":null,"deadlock":null,"child":null,"uncompensated":null,"legacyCalls":null,"parkedSignals":[],"abandoned":null},"ended":null,"tied":null,"starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('rental', 'docked', 227, 3, NULL, NULL, '2027-01-10 05:42:00.933232+00', '{"id":"c22fe4bd-4668-4b7c-acbf-4b7f53de4abe","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"c167a01d-82c2-32bc-a9a5-fda36ad480a7","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":{"place":0,"call":{"kind":"STEP","name":"card","isJoin":false}}},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('rental', 'tandem', 211, 3, '2026-01-01 01:00:00+00', NULL, '2027-01-10 05:42:00.994284+00', '{"id":"0dac98d5-537d-4127-a352-b5cfc3ee25c5","trace":{},"status":{"phase":"WAITING","detail":"the wait for \"front and rear\"","until":"2026-01-01T01:00:00Z"},"pending":{"call":{"kind":"AWAIT","name":"front and rear","isJoin":true},"key":"995927ca-a380-33d8-ae48-d0d3ee3ba61a","until":"2026-01-01T01:00:00Z","attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":{"key":"995927ca-a380-33d8-ae48-d0d3ee3ba61a","since":"2026-01-01T00:00:00Z","entries":5,"endsAtFailure":true,"onlyEnd":null}},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('station', 'office', 220, 1, NULL, NULL, '2027-01-10 05:42:01.051203+00', '0', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('station', 'city', 221, 1, NULL, NULL, '2027-01-10 05:42:01.059264+00', '3', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('rental', 'unused', 224, 2, NULL, NULL, '2027-01-10 05:42:00.983663+00', '{"id":"b4c453e9-c599-480e-906f-1798c57376ef","trace":{},"status":{"phase":"WAITING","detail":"the wait for the message \"Returned\"","until":null},"pending":{"call":{"kind":"RECEIVE","name":"Returned","isJoin":false},"key":"c17d08ba-992a-3079-adf5-886fc896910f","until":null,"attempts":0,"failure":null,"refusals":{},"since":"2026-01-01T00:00:00Z","halt":null,"exhaustion":null,"join":null},"isCancelled":false,"restarts":{"count":0,"size":0},"recipients":[],"result":null,"frontier":{"place":0,"next":"BEGUN","finishing":null,"isCancelledStuck":false,"begun":null},"extras":null,"ended":null,"tied":"Ag==","starters":null,"remains":null,"callers":null}', 'WAITING', false, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('station', 'north', 217, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:01.070569+00', '0', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('basket', 'eve', 225, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:01.098859+00', '1', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('basket', 'ivy', 231, 1, NULL, NULL, '2027-01-10 05:42:01.132666+00', '0', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('basket', 'dan', 230, 2, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:01.155291+00', '0', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('guest', 'gus', 244, 1, NULL, '2026-01-03 00:00:00+00', '2027-01-10 05:42:01.210329+00', '{"entries":["welcome"],"balance":1,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'ada', 238, 5, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:01.272935+00', '{"entries":["first","second","transfer 1","transfer 2","transfer 3"],"balance":114,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
+INSERT INTO public.talma_state VALUES ('wallet', 'carol', 256, 1, '2026-01-01 00:00:10+00', NULL, '2027-01-10 05:42:01.290029+00', '{"entries":["gift"],"balance":-7,"profile":null}', NULL, NULL, NULL, NULL, 2315356643800846932);
 
 
 --
@@ -17954,27 +17973,27 @@ INSERT INTO public.talma_state VALUES ('wallet', 'ada', 233, 5, '2026-01-01 00:0
 INSERT INTO public.talma_timer VALUES ('payout', 'late', 'wake', '2026-01-01 02:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('export', 'halted', 'wake', '2026-01-01 00:00:55+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('export', 'queued', 'wake', '2026-01-01 00:00:57+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('booking', 'hanging', 'wake', '2026-01-01 00:00:00.900333+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('booking', 'hanging', 'wake', '2026-01-01 00:00:00.966358+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('booking', 'late', 'wake', '2026-01-01 00:10:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('booking', 'offline', 'wake', '2026-01-01 00:00:48.787+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('booking', 'offline', 'wake', '2026-01-01 00:01:04.161+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:state timeout', '2026-01-01 00:10:00+00', NULL, '[{"timeout of state":"java.lang.String:held","content":"java.lang.String:a+%22late%22+guest"}]');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:timeout Seat.HOLD', '2026-01-01 00:30:00+00', NULL, '[{"timeout":"dev.talma.upgrade.Kiosks$Seat:HOLD","content":"java.time.Duration:PT1M"}]');
 INSERT INTO public.talma_timer VALUES ('seat', '12a', 'talma:timeout Long 7', '2026-01-01 00:20:00+00', NULL, '[{"timeout":"java.lang.Long:7","message":"PAY"}]');
 INSERT INTO public.talma_timer VALUES ('locker', '1', 'talma:timeout Door 1175077997', '2026-01-01 00:10:00+00', NULL, '[{"timeout":{"name":{"class":"dev.talma.upgrade.Lockers$Door","value":{"number":7}},"content":{"class":"dev.talma.upgrade.Lockers$Notes","value":{"lines":["key",null]}}}}]');
 INSERT INTO public.talma_timer VALUES ('locker', '1', 'talma:state timeout', '2026-01-01 00:05:00+00', NULL, '[{"timeout of state":{"name":{"class":"java.lang.String","value":"rented"},"content":{"class":"dev.talma.upgrade.Lockers$Door","value":{"number":9}}}}]');
-INSERT INTO public.talma_timer VALUES ('claim', 'rejected', 'wake', '2026-01-01 00:00:01.005112+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('claim', 'rejected', 'wake', '2026-01-01 00:00:00.985241+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('subscription', 'renewed', 'talma:timeout String renewal', '2026-01-01 00:00:20+00', NULL, '[{"timeout":{"name":{"class":"java.lang.String","value":"renewal"},"content":{"class":"java.time.ZoneId","value":"Europe/Berlin"}}}]');
 INSERT INTO public.talma_timer VALUES ('shipment', 'charged fork', 'wake', '2026-01-01 00:01:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('shipment', 'exchange', 'wake', '2026-01-01 00:00:01.197387+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('closed-job', 'undoing', 'wake', '2025-12-31 23:00:06.221865+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('inspection', 'job', 'inspection', '2026-01-01 00:30:00+00', NULL, '{"on schedule":"cron Z 30 * * * *","message":"DONE"}');
+INSERT INTO public.talma_timer VALUES ('shipment', 'exchange', 'wake', '2026-01-01 00:00:01.088208+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('closed-job', 'undoing', 'wake', '2025-12-31 23:00:06.753758+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('parcel', 'counted', 'nightly', '2026-01-01 01:30:00+00', NULL, '{"on schedule":"cron Europe/Berlin 30 2 * * *","message":{"type":"Count"}}');
+INSERT INTO public.talma_timer VALUES ('inspection', 'job', 'inspection', '2026-01-01 00:30:00+00', NULL, '{"on schedule":"cron Z 30 * * * *","message":"DONE"}');
 INSERT INTO public.talma_timer VALUES ('job', 'asleep', 'wake', '2026-01-02 00:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('job', 'retrying', 'wake', '2026-01-01 01:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('job', 'stuck', 'wake', '2026-01-01 00:01:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('order', 'parallel', 'parallel', '2026-01-01 01:00:00+00', NULL, '{"type":"WakeBranches"}');
 INSERT INTO public.talma_timer VALUES ('order', 'offered', 'wake', '2026-01-04 00:00:00+00', NULL, '{"type":"Wake"}');
-INSERT INTO public.talma_timer VALUES ('rental', 'offline', 'wake', '2026-01-01 00:00:00.849535+00', NULL, '{"type":"Wake"}');
+INSERT INTO public.talma_timer VALUES ('rental', 'offline', 'wake', '2026-01-01 00:00:00.992254+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('rental', 'tandem', 'wake', '2026-01-01 01:00:00+00', NULL, '{"type":"Wake"}');
 INSERT INTO public.talma_timer VALUES ('wallet', 'erin', 'bonus', '2026-01-01 01:00:00+00', NULL, '{"type":"Credit","text":"bonus","amount":50}');
 INSERT INTO public.talma_timer VALUES ('wallet', 'finn', 'interest', '2026-01-01 02:00:00+00', 'PT2H', '{"type":"Credit","text":"interest","amount":2}');
@@ -17998,7 +18017,7 @@ SELECT pg_catalog.setval('public.talma_batch_id_seq', 4, true);
 -- Name: talma_epoch; Type: SEQUENCE SET; Schema: public; Owner: -
 --
 
-SELECT pg_catalog.setval('public.talma_epoch', 268, true);
+SELECT pg_catalog.setval('public.talma_epoch', 277, true);
 
 
 --

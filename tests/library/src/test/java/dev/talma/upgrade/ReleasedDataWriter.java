@@ -108,6 +108,7 @@ final class ReleasedDataWriter {
     Pantries.write(stores.get());
     Purses.write(stores);
     new Subscriptions().write(stores.get());
+    new Refunds().write(stores.get());
     Shipments shipments = new Shipments();
     shipments.write(stores, source);
     OpenWork work = new OpenWork();

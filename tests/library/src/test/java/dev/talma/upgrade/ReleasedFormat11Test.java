@@ -1,7 +1,10 @@
 package dev.talma.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Continues the [Subscriptions]. Each fact has a check, and a damage that the check has to notice.
+/// Continues the [Subscriptions] and the [Refunds]. Each fact has a check, and a damage that the check has to notice.
 @ParameterizedClass
 @MethodSource("databases")
 class ReleasedFormat11Test extends ReleasedDatabase {
@@ -37,7 +41,11 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     SORTED_LOOP(Damage.in("talma_entry", "tag", "inOrder ", "lost ")),
     REPEATED_CALL(Damage.in("talma_entry", "tag", " attempt 2", " lost 2")),
     SECOND_HASH(inHash("\"lost\":")),
-    VALUE_OF_SECOND_HASH(inHash("\"converted\":\"0\",\"lost\":"));
+    VALUE_OF_SECOND_HASH(inHash("\"converted\":\"0\",\"lost\":")),
+    TYPED_FIELD(Damage.inException("code:typed", "code:lost")),
+    CLASS_OF_VALUE(Damage.inException("java.lang.Long", "java.lang.Integer")),
+    PARTS_OF_VALUE(Damage.inException("parts", "lost")),
+    IGNORED_FIELD(Damage.inException("card:ignored", "card:lost"));
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings
     private final Damage damage;
@@ -70,6 +78,8 @@ class ReleasedFormat11Test extends ReleasedDatabase {
           case REPEATED_CALL -> this::replayGetsTheReplyToTheRepeatedCall;
           case SECOND_HASH, VALUE_OF_SECOND_HASH ->
               this::onlyAPlainAskWithTheSameConvertedValueGetsTheFirstReply;
+          case TYPED_FIELD, CLASS_OF_VALUE, PARTS_OF_VALUE, IGNORED_FIELD ->
+              this::rejectionKeepsTheClassesOfItsValues;
         };
     assertThrows(AssertionError.class, check);
   }
@@ -113,6 +123,18 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     assertEquals(
         "ReusedIdException", system.actor(shop.account, "bob").askOnce("bill", new Bill()));
     assertEquals(List.of(), shop.bookings);
+  }
+
+  @Test
+  @Tag("gate")
+  void rejectionKeepsTheClassesOfItsValues() {
+    var refunds = new Refunds();
+    startAfter(MINUTE, refunds.type);
+    var denied = assertInstanceOf(Refunds.Denied.class, refunds.failureOfRefund(system));
+    assertEquals(Refunds.Reason.TOO_LATE, denied.code);
+    assertArrayEquals(new Object[] {7L, null, new Refunds.Refund("tea")}, denied.arguments);
+    assertEquals(Map.of("days", List.of(30)), denied.details);
+    assertNull(denied.card);
   }
 
   private String resultOf(String name) {

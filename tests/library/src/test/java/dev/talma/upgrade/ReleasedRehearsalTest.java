@@ -77,6 +77,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 claims.insurer,
                 claims.claim.actors(),
                 new Terminals().type,
+                new Refunds().type,
                 Pantries.TYPE,
                 Pantries.CELLAR,
                 subscriptions.subscription,

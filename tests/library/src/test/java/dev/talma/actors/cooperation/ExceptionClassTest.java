@@ -33,6 +33,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -98,7 +99,7 @@ class ExceptionClassTest {
   }
 
   static class Unstorable extends RuntimeException {
-    final Object anything = SECRET;
+    final Object anything = new AtomicReference<>(SECRET);
   }
 
   static class Large extends RuntimeException {
@@ -273,7 +274,7 @@ class ExceptionClassTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Unstorable, field anything has a type that cannot be stored",
+    "Unstorable, field anything has a java.util.concurrent.atomic.AtomicReference",
     "Large, more than 64 kB",
     "Vanishes, another text"
   })

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says which exception class a name from a store or another node may select: one of a few classes
-/// of the JDK, or an exception of the application. The application is the *base package* of each
-/// protocol, such as `com.acme` for `com.acme.shop.Order`. No other name loads a class.
+/// of the JDK, or an exception of the application. A name in a field may select an enum of the
+/// application. The application is the *base package* of each protocol, such as `com.acme` for
+/// `com.acme.shop.Order`. No other name loads a class.
 ///
 /// *Threading*: any thread.
 public final class ApplicationExceptions {
@@ -62,6 +63,11 @@ public final class ApplicationExceptions {
   private record Application(
       WeakReference<ClassLoader> loader, Map<String, WeakReference<Class<?>>> found) {}
 
+  /// Decides by class files whether a class may be loaded.
+  private interface FileCheck {
+    boolean accepts(String name, ClassLoader loader) throws IOException;
+  }
+
   private ApplicationExceptions() {}
 
   /// Adds the base package of a protocol to the application.
@@ -101,6 +107,15 @@ public final class ApplicationExceptions {
     if (OF_JDK.containsKey(name)) {
       return Optional.of(OF_JDK.get(name));
     }
+    return find(name, ApplicationExceptions::isException).filter(Exception.class::isAssignableFrom);
+  }
+
+  /// {@return the application's enum with this name, not initialized; empty if there is none}
+  static Optional<Class<?>> findEnum(String name) {
+    return find(name, ApplicationExceptions::isEnum).filter(Class::isEnum);
+  }
+
+  private static Optional<Class<?>> find(String name, FileCheck check) {
     Application application = NAME.matcher(name).matches() ? APPLICATIONS.get(baseOf(name)) : null;
     ClassLoader loader = application == null ? null : application.loader.get();
     if (application == null || loader == null) {
@@ -109,7 +124,7 @@ public final class ApplicationExceptions {
     Optional<Class<?>> known =
         Optional.ofNullable(application.found.get(name)).map(WeakReference::get);
     try {
-      if (known.isEmpty() && isException(name, loader)) {
+      if (known.isEmpty() && check.accepts(name, loader)) {
         known = Optional.of(Class.forName(name, false, loader));
         application.found.put(name, new WeakReference<>(known.get()));
       }
@@ -119,21 +134,31 @@ public final class ApplicationExceptions {
     }
   }
 
-  /// Reads the class files of the superclasses, and loads no class.
   private static boolean isException(String name, ClassLoader loader) throws IOException {
     String file = name.replace('.', '/');
     for (int i = 0; i < MAX_SUPERCLASSES && !file.isEmpty(); i++) {
       if (file.equals("java/lang/Exception") || file.equals("java/lang/RuntimeException")) {
         return true;
       }
-      try (InputStream in = loader.getResourceAsStream(file + ".class")) {
-        if (in == null) {
-          return false;
-        }
-        var parsed = ClassFile.of().parse(in.readAllBytes());
-        file = parsed.superclass().map(ClassEntry::asInternalName).orElse("");
-      }
+      file = superclassOf(file, loader);
     }
     return false;
+  }
+
+  private static boolean isEnum(String name, ClassLoader loader) throws IOException {
+    return superclassOf(name.replace('.', '/'), loader).equals("java/lang/Enum");
+  }
+
+  /// {@return the superclass in a class file; empty if there is none} It loads no class.
+  private static String superclassOf(String file, ClassLoader loader) throws IOException {
+    try (InputStream in = loader.getResourceAsStream(file + ".class")) {
+      return in == null
+          ? ""
+          : ClassFile.of()
+              .parse(in.readAllBytes())
+              .superclass()
+              .map(ClassEntry::asInternalName)
+              .orElse("");
+    }
   }
 }

@@ -1,14 +1,16 @@
 package dev.talma.codec.format.exceptions;
 
-import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.types.ExceptionMapping.Parts;
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.ThrowableCodec;
+import dev.talma.codec.format.types.TypeNormalizer;
 import dev.talma.plumbing.LogOnce;
+import dev.talma.plumbing.Values;
 import dev.talma.spi.PlainText;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,13 +20,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Takes the exceptions of one class apart, and makes equal ones. It calls no constructor of that
-/// class, because `NoOrder(long id)` cannot be called with the message "No order 7". The fields travel
-/// like those of a record, and no value is made up for one that has not arrived.
+/// class, because `NoOrder(long id)` cannot be called with the message "No order 7". Each [ExceptionField]
+/// travels if its value can, and no value is made up for one that has not arrived.
 ///
 /// *Threading*: any thread.
 final class ExceptionShape {
@@ -34,12 +38,6 @@ final class ExceptionShape {
   /// The entry for the argument of `Throwable(String)`, if `getMessage()` returns another text.
   private static final String DETAIL = "Throwable.detailMessage";
 
-  /// The value of a field that is null. JSON's null is also that of an empty `Optional`.
-  private static final String NULL = "";
-
-  /// The value of a field that repeats the cause, as Kotlin's `override val cause` does.
-  private static final String CAUSE = "\"cause\"";
-
   private static final ClassValue<ExceptionShape> SHAPES =
       new ClassValue<>() {
         @Override
@@ -48,29 +46,15 @@ final class ExceptionShape {
         }
       };
 
-  /// @param key the name of the field; with that of its class if a subclass hides it
-  /// @param json null if the field holds an exception
-  private record Slot(
-      String key, String name, boolean isPrimitive, ActorJsonCodec.@Nullable Kind json) {}
-
   /// The fields that one class in the hierarchy declares.
-  private record Level(SerializedFields access, List<Slot> slots) {}
+  private record Level(SerializedFields access, List<ExceptionField> fields) {}
 
   private record Layout(Constructor<?> constructor, SerializedFields base, List<Level> levels) {}
-
-  /// A reason for a warning. It contains no value of a field.
-  private static final class Misfit extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Misfit(String reason) {
-      super(reason);
-    }
-  }
 
   private final Class<?> type;
   private final LogOnce warning = new LogOnce();
 
-  /// Null until a use has succeeded, because the program may register a converter later.
+  /// Null until the first use, and after a failed one, because the program may register a converter later.
   private volatile @Nullable Layout layout;
 
   private ExceptionShape(Class<?> type) {
@@ -81,22 +65,27 @@ final class ExceptionShape {
     return SHAPES.get(type);
   }
 
-  private Layout layout() throws ReflectiveOperationException, Misfit {
+  private Layout layout() throws ReflectiveOperationException {
     Layout known = layout;
     if (known == null) {
+      List<Field> all =
+          Values.fields(type).stream()
+              .filter(it -> it.getDeclaringClass() != Throwable.class && travels(it))
+              .toList();
+      var typed = new TypedValueFormat(classesOf(all));
       List<Level> levels = new ArrayList<>();
       Set<String> names = new HashSet<>();
       for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
-        List<Slot> slots = new ArrayList<>();
-        for (Field field : each.getDeclaredFields()) {
-          if (travels(field)) {
+        List<ExceptionField> fields = new ArrayList<>();
+        for (Field field : all) {
+          if (field.getDeclaringClass() == each) {
             String name = field.getName();
             String key = names.add(name) ? name : each.getName() + "." + name;
-            slots.add(new Slot(key, name, field.getType().isPrimitive(), converterOf(field)));
+            fields.add(new ExceptionField(field, key, typed));
           }
         }
-        if (!slots.isEmpty()) {
-          levels.add(new Level(new SerializedFields(each), slots));
+        if (!fields.isEmpty()) {
+          levels.add(new Level(new SerializedFields(each), fields));
         }
       }
       var base = new SerializedFields(Throwable.class);
@@ -108,18 +97,23 @@ final class ExceptionShape {
 
   /// The compiler gives each inner exception its outer object, even if the exception does not use it.
   private static boolean travels(Field field) {
-    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+    return !Modifier.isTransient(field.getModifiers())
         && !(field.isSynthetic() && field.getName().startsWith("this$"));
   }
 
-  private static ActorJsonCodec.@Nullable Kind converterOf(Field field) throws Misfit {
-    try {
-      return Throwable.class.isAssignableFrom(field.getType())
-          ? null
-          : ActorJsonCodec.ofValue(field.getGenericType(), "field " + field.getName());
-    } catch (IllegalArgumentException unsupported) {
-      throw new Misfit("its field " + field.getName() + " has a type that cannot be stored");
-    }
+  /// {@return the classes that the types of some fields name, such as `Sku` in `Map<Sku, Object>`}
+  private static Set<Class<?>> classesOf(List<Field> fields) {
+    return fields.stream()
+        .filter(it -> !ThrowableCodec.isIgnored(it))
+        .flatMap(it -> classesIn(TypeNormalizer.normal(it.getGenericType(), Map.of())))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<Class<?>> classesIn(Type type) {
+    Class<?> raw = TypeNormalizer.raw(type);
+    return type instanceof TypeNormalizer.Generic(_, List<Type> arguments)
+        ? arguments.stream().flatMap(ExceptionShape::classesIn)
+        : raw.isArray() ? classesIn(raw.componentType()) : Stream.of(raw);
   }
 
   /// {@return the fields of an exception as JSON; empty if one of them cannot be stored}
@@ -130,10 +124,10 @@ final class ExceptionShape {
       int left = MAX_LENGTH;
       for (Level level : known.levels) {
         Map<String, @Nullable Object> values = level.access.get(thrown);
-        for (Slot slot : level.slots) {
-          String json = write(slot, values.get(slot.name), thrown, left);
-          left -= json.length();
-          fields.put(slot.key, json);
+        for (ExceptionField field : level.fields) {
+          var entry = field.write(values.get(field.name()), thrown, Math.max(0, left));
+          left -= entry.getValue().length();
+          fields.put(entry.getKey(), entry.getValue());
         }
       }
       if (known.base.get(thrown).get("detailMessage") instanceof String detail
@@ -143,26 +137,8 @@ final class ExceptionShape {
       }
       return fields;
     } catch (Throwable unwritable) {
-      warn(unwritable);
+      giveUp(unwritable);
       return Map.of();
-    }
-  }
-
-  private static String write(Slot slot, @Nullable Object value, Throwable owner, int maxLength)
-      throws Misfit {
-    if (value == null) {
-      return NULL;
-    } else if (slot.json == null && value == owner.getCause()) {
-      return CAUSE;
-    } else if (slot.json == null) {
-      throw new Misfit("its field " + slot.name + " has an exception that is not its cause");
-    }
-    try {
-      return slot.json
-          .writeUpTo(value, Math.max(0, maxLength))
-          .orElseThrow(() -> new Misfit("its fields take more than 64 kB"));
-    } catch (RuntimeException unwritable) { // its text may quote the value
-      throw new Misfit("its field " + slot.name + " has a value that cannot be stored");
     }
   }
 
@@ -178,7 +154,7 @@ final class ExceptionShape {
       String _ = made.toString(); // may read a transient field
       return Optional.of(made);
     } catch (Throwable unreadable) {
-      warn(unreadable);
+      giveUp(unreadable);
       return Optional.empty();
     }
   }
@@ -192,31 +168,16 @@ final class ExceptionShape {
     }
     for (Level level : known.levels) {
       Map<String, @Nullable Object> values = new HashMap<>();
-      for (Slot slot : level.slots) {
-        values.put(slot.name, read(slot, parts));
+      for (ExceptionField field : level.fields) {
+        values.put(field.name(), field.read(parts));
       }
       level.access.set(made, values);
     }
     return made;
   }
 
-  private static @Nullable Object read(Slot slot, Parts parts) throws Misfit {
-    String json = parts.fields().get(slot.key);
-    if (json == null) {
-      throw new Misfit("its field " + slot.name + " has not arrived");
-    } else if (json.equals(NULL) && !slot.isPrimitive) {
-      return null;
-    } else if (slot.json == null && json.equals(CAUSE) && parts.cause() != null) {
-      return parts.cause();
-    }
-    try {
-      return Objects.requireNonNull(slot.json).read(json);
-    } catch (RuntimeException unreadable) { // its text may quote the value
-      throw new Misfit("its field " + slot.name + " cannot be read");
-    }
-  }
-
-  private void warn(Throwable why) {
+  private void giveUp(Throwable why) {
+    layout = null;
     if (warning.isFirst()) {
       LOG.warn(
           "A {} loses its class on another node and as a stored answer, because {}. Make only those"

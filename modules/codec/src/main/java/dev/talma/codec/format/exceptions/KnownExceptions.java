@@ -12,16 +12,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/// Gives an exception its class back, if the program has registered that class, or if it is one of the
-/// [ApplicationExceptions]. Each name from the network or from a store passes [#make].
+/// Gives an exception its class back, if the program or a starter has registered that class, or if it is
+/// one of the [ApplicationExceptions]. Each name from the network or from a store passes [#make].
 ///
 /// *Threading*: any thread.
 public final class KnownExceptions implements ExceptionMapping {
   public static final ExceptionMapping MAPPING = new KnownExceptions();
 
   private static final Map<String, Registration> REGISTERED = new ConcurrentHashMap<>();
+  private static final Map<String, Class<?>> OF_LIBRARIES = new ConcurrentHashMap<>();
 
   private KnownExceptions() {}
+
+  /// Lets the exceptions of exactly this class travel like those of the application, with their fields.
+  public static void addOfLibrary(Class<? extends Exception> type) {
+    OF_LIBRARIES.put(type.getName(), type);
+  }
 
   /// See [dev.talma.codec.Converters#registerException].
   public static void register(
@@ -51,7 +57,9 @@ public final class KnownExceptions implements ExceptionMapping {
   @Override
   public Map<String, String> fieldsOf(Throwable thrown) {
     Class<?> type = thrown.getClass();
-    return ApplicationExceptions.has(type) || REGISTERED.containsKey(type.getName())
+    return ApplicationExceptions.has(type)
+            || REGISTERED.containsKey(type.getName())
+            || OF_LIBRARIES.containsKey(type.getName())
         ? ExceptionShape.of(type).fieldsOf(thrown)
         : Map.of();
   }
@@ -63,7 +71,9 @@ public final class KnownExceptions implements ExceptionMapping {
     }
     Registration registration = REGISTERED.get(parts.type());
     return registration == null
-        ? ApplicationExceptions.find(parts.type()).flatMap(it -> ExceptionShape.of(it).make(parts))
+        ? Optional.<Class<?>>ofNullable(OF_LIBRARIES.get(parts.type()))
+            .or(() -> ApplicationExceptions.find(parts.type()))
+            .flatMap(it -> ExceptionShape.of(it).make(parts))
         : registration.make(parts).or(() -> ExceptionShape.of(registration.type).make(parts));
   }
 
