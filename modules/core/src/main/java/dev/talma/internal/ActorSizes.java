@@ -86,11 +86,17 @@ final class ActorSizes {
 
   /// {@return the class of the program's handler or loop}
   static Class<?> handlerClass(ActorRuntime<?> actor) {
+    Object handler = handler(actor);
+    return handler == null ? actor.blueprint.codeClass() : handler.getClass();
+  }
+
+  /// {@return the program's handler or server; null if the actor has none now}
+  static @Nullable Object handler(ActorRuntime<?> actor) {
     Object handler = actor instanceof HandlerCell<?> cell ? cell.handlerIfAny() : null;
     while (handler instanceof HandlerWrapper wrapper) {
       handler = wrapper.wrapped();
     }
-    return handler == null ? actor.blueprint.codeClass() : handler.getClass();
+    return handler;
   }
 
   /// See [dev.talma.plumbing.LiveActor#sizes].

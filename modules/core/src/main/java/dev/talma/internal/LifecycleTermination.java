@@ -50,6 +50,7 @@ final class LifecycleTermination {
     if (!complete(cell, end, LifecycleState.Stage.ENDING)) {
       cell.finishCurrentMessages(
           end.completed(), end.reason()); // the actor was given up, and another thread has ended it
+      cell.system.diagnostics.onReturned(cell);
     }
   }
 
@@ -129,8 +130,9 @@ final class LifecycleTermination {
               now -> HandoffDelay.atEnd(cell, now, end.reason()).finishEnding(end.reason(), last));
       boolean ours = before.stage().compareTo(last) <= 0;
       if (ours) {
-        int first = last == LifecycleState.Stage.ENDING ? 0 : 1;
-        for (int i = first; i < PHASES.length; i++) {
+        boolean isGivenUp = last != LifecycleState.Stage.ENDING;
+        cell.system.diagnostics.onEnded(cell, end.escalated().isPresent(), isGivenUp);
+        for (int i = isGivenUp ? 1 : 0; i < PHASES.length; i++) {
           performUntilDone(cell, end, PHASES[i]);
         }
       }

@@ -117,6 +117,33 @@ public interface LiveActor extends ActorInspection {
   /// @return false if the code of the actor is not in that message any more
   boolean interrupt(Object delivery);
 
+  /// {@return the parent or scope; empty for an actor at the top of the system}
+  Optional<LiveActor> owner();
+
+  /// Whether the owner has a monitor for this actor, as a supervisor has.
+  boolean isWatchedByOwner();
+
+  /// Whether the owner may end another child when it restarts this one: see [SiblingRestarts].
+  boolean restartsWith(LiveActor sibling);
+
+  /// {@return the linked actors of this system}
+  List<LiveActor> links();
+
+  /// {@return the linked actors of other nodes, as strings}
+  List<String> remoteLinks();
+
+  /// Whether the end of a linked actor only sends a message or a signal to this actor.
+  boolean trapsExits();
+
+  /// Whether the actor was told to stop, to move or to die.
+  boolean hasOrder();
+
+  /// Whether some ends have had their whole effect on this actor. An ended actor has then told its
+  /// links and monitors. A living actor is not stopping, and has handled each signal about those ends.
+  ///
+  /// @param ended says which ends count
+  boolean isSettled(Predicate<LiveActor> ended);
+
   /// Gets the collections of an actor.
   @FunctionalInterface
   interface SizeListener {

@@ -10,6 +10,7 @@ import java.util.List;
 /// remembers 100 such groups, so that a tool can begin to look later.
 ///
 /// @param number counts the crashes that the system has remembered, from 1
+/// @param type the type of the actor, as in [ActorInspection#type()]
 /// @param path the path of the actor
 /// @param count the number of crashes in the group
 /// @param times the times of its last 100 crashes, the oldest first
@@ -18,6 +19,7 @@ import java.util.List;
 /// @param history the messages that led to the crash, if the system has recorded them
 public record RecentCrash(
     long number,
+    String type,
     String path,
     long count,
     List<Instant> times,

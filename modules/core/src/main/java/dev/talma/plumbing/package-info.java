@@ -7,7 +7,7 @@
 ///   the actor's own protocol. A [SystemProtocol] lists those that may go to other nodes.
 /// - [HiddenOptions] has the options of types and settings that only Talma's modules set, such as a
 ///   [Companion] or a [SqlCall].
-/// - [ActorInspection], [LoadRecording] and [RecentCrash] are for the observer.
+/// - [ActorInspection], [EndListener], [LoadRecording] and [RecentCrash] are for the observer.
 /// - [Values] says which values of the JDK are immutable.
 /// - [SafeToString], [LogThrottle], [LogOnce], [Causes] and [SneakyThrow] are for the logs and
 ///   exceptions of all modules.

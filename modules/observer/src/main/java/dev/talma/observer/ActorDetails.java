@@ -65,7 +65,7 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
         found.stored(),
         found.actions(),
         Optional.of(sizes),
-        Optional.of(control.effects(actor, handled, row.below(), isReceiving)));
+        Optional.of(control.effects(actor, handled, isReceiving)));
   }
 
   private static Ask ask(ActorInspection.Ask ask) {

@@ -67,7 +67,7 @@ class ActorOutcomesBrowserTest extends OperatorDesk {
     shows("dialog:modal", "would be lost: 974.");
     picture("kill");
     confirm();
-    shows(".notice", "Done: Kill /sms", "were lost: 974.", "Its current message has failed");
+    shows(".notice", "Done: Kill /sms", "/sms has ended. Dead letters: 975.");
 
     go("#failures");
     assertEquals(List.of(), all(browser, ".notice"), "a result stays across views");
@@ -80,16 +80,16 @@ class ActorOutcomesBrowserTest extends OperatorDesk {
     shows(".details", "code 0");
     fill("//button[.='Stop']");
     confirm("cannot be undone", "try Interrupt first");
-    shows(".notice", "Done: Stop /sms", "has not ended yet", "the waiting ones: 50.");
+    shows(".notice", "Under way: Stop /sms", "has not ended yet", "Waiting messages: 50.");
     shows(".details", "stopping");
     shows(".attention", "/sms has been in one message");
     shows("main .facts", "1 busy");
 
     press("//button[.='Stop']");
-    shows(".notice", "Not done", "already stopping");
+    shows(".notices", "Not done", "already stopping");
     fill("//button[.='Interrupt']");
     confirm("would be lost: 50.");
-    shows(".notice", "Done: Interrupt", "are lost: up to 50.");
+    shows(".notices", "Done: Stop", "Done: Interrupt", "/sms has ended. Dead letters: 51.");
     shows(".trouble.over", "Over: /sms was stuck");
     assertFalse(text(browser, ".trouble.over").contains("messages wait"));
     go("#failures");
@@ -102,7 +102,9 @@ class ActorOutcomesBrowserTest extends OperatorDesk {
     open("#overview/chat/%2Fsms");
     shows(".details", "code 0");
     press("//button[.='Interrupt']");
-    shows(".notice", "Unknown whether this was done", "still in that code");
+    shows(".notice", "Under way: Interrupt", "still in that code");
+    future.complete("");
+    shows(".notice", "Done: Interrupt", "has left that code", "Dead letters: 0.");
   }
 
   @Test
@@ -128,9 +130,23 @@ class ActorOutcomesBrowserTest extends OperatorDesk {
     shows(".attention", "/sms has been in its initialization code", "300 messages wait");
     shows("main .facts", "1 busy");
     fill("//button[.='Interrupt']");
-    confirm("only its initialization code", "would be lost: 0.");
+    confirm("only its initialization code", "Waiting messages: 300.");
     shows(".notice", "Done: Interrupt", "has kept its waiting messages");
     Await.until("all messages are handled", SOON, () -> handled.get() == 300);
+  }
+
+  @Test
+  void keyboardReachesTheDrawerAtOnceAndConfirmsNoKillByAccident() {
+    send(chat.spawn("sms", hanging), 1);
+    open("#actors");
+    fill("//tr[@data-path='/sms']//a");
+    shows(".details", "code 0");
+    assertTrue(holds("document.activeElement.matches('.details h2')"));
+
+    fill("//button[.='Kill']");
+    shows("dialog:modal", "cannot be undone");
+
+    assertEquals("Close", browser.switchTo().activeElement().getText());
   }
 
   @Test

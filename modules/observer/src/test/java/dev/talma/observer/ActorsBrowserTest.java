@@ -105,10 +105,13 @@ class ActorsBrowserTest extends OperatorDesk {
     fill("//dialog//button[.='Close']");
     fill("//button[.='Stop']");
     shows(
-        "dialog:modal", "would be lost: 0.", "does not free a hung actor", "It does not come back");
+        "dialog:modal",
+        "Waiting messages: 3.",
+        "does not free a hung actor",
+        "It does not come back");
     fill("//dialog//button[.='Close']");
     fill("//button[.='Interrupt']");
-    confirm("only the message code 0", "would be lost: 0.", "The actor comes back");
+    confirm("only the message code 0", "Waiting messages: 3.", "The actor comes back");
 
     shows(".notice", "Done: Interrupt /sms");
     Await.until("the other codes are sent", SOON, () -> sent.size() == 3);

@@ -8,12 +8,15 @@ import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.Selection;
 import dev.talma.Stash;
 import dev.talma.Supervision;
+import dev.talma.observation.DeadLetter;
+import dev.talma.observation.SystemEvent;
 import dev.talma.observer.tables.ActorTables;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
@@ -241,6 +244,73 @@ class OnCallAgentTest {
   }
 
   @Test
+  @Tag("V-9")
+  void senderThatHasEndedSinceIsListedOnce() {
+    ActorRef<String> gone = system.via("gone", Optional::empty);
+    ActorRef<String> sender = system.spawn("room", IDLE);
+    var failures = new RecentFailures();
+    var letter =
+        new SystemEvent.DeadLettered(
+            new DeadLetter("hello", gone, Optional.of(sender), DeadLetter.Reason.NO_PROCESS));
+
+    failures.deadLettered(letter, "shop");
+    sender.stop();
+    system.settle();
+    failures.deadLettered(letter, "shop");
+
+    assertEquals(Optional.of(List.of("/room")), failures.letters().getFirst().senders());
+  }
+
+  private static final Actor<String> BROKEN =
+      Actor.handler(() ->
+          (_, _) -> {
+            throw new IllegalStateException("no user");
+          });
+
+  private List<String> titles() {
+    return pulse().troubles().stream()
+        .filter(it -> it.ended().isEmpty())
+        .map(Reply.Trouble::title)
+        .toList();
+  }
+
+  @Test
+  void crashLoopStaysBesideItsBacklogAlsoDuringALongBackOff() {
+    Restart policy = Restart.always().backoff(Backoff.between(SECOND, Duration.ofHours(1)));
+    ActorRef<String> db = system.spawn("db", BROKEN.supervised(policy));
+    IntStream.range(0, 12_000).forEach(_ -> db.send("row"));
+    system.advanceThrough(Duration.ofSeconds(20));
+
+    assertEquals(2, titles().size(), titles().toString());
+    assertSays(titles().toString(), "/db has crashed at least", "waiting messages");
+    for (int i = 0; i < 60; i++) { // the agent ends if nobody asks for 30 s
+      system.advanceThrough(Duration.ofSeconds(20));
+      Reply.Pulse _ = pulse();
+    }
+
+    Reply.Trouble backlog = pulse().troubles().getFirst();
+    assertSays(backlog.detail(), "because the actor crashes", "no user");
+    assertSays(backlog.advice(), "Fix the cause of its crashes");
+  }
+
+  @Test
+  void crashesCountForEachTypeAndTwoOfThemAreNoProblem() {
+    ActorType<String> sessions = ActorType.of("session", String.class, () -> BROKEN);
+    system.actor(ActorType.of("bank", String.class, () -> BROKEN), "main").send("pay");
+    List.of("a", "b").forEach(it -> system.actor(sessions, it).send("hi"));
+    system.settle();
+    assertEquals(List.of(), titles());
+
+    IntStream.range(0, 18).forEach(i -> system.actor(sessions, "s" + i).send("hi"));
+    system.advance(SECOND);
+
+    assertEquals(
+        List.of("Actors of the type session have crashed at least 20 times in the last minute"),
+        titles());
+    assertSays(pulse().troubles().getFirst().detail(), "no user");
+  }
+
+  @Test
   @Tag("V-24")
   void interruptIsOnlyForTheMessageThatThePageHasShown() {
     ActorRef<String> sms = system.spawn("sms", hanging.supervised(Supervision.resume()));
@@ -250,8 +320,8 @@ class OnCallAgentTest {
         new Question.Interrupt("/sms", effects(sms).delivery().orElseThrow(), Optional.empty());
 
     assertEquals(
-        Reply.Done.with("The actor has left that code, and has kept its waiting messages."),
-        agent.ask(first, AGES));
+        Optional.of("/sms has left that code, and has kept its waiting messages. Dead letters: 1."),
+        assertInstanceOf(Reply.Done.class, agent.ask(first, AGES)).effect());
     system.settle();
     assertInstanceOf(Reply.Failed.class, agent.ask(first, AGES));
     gate.open();
@@ -277,22 +347,25 @@ class OnCallAgentTest {
   @Test
   void effectsSayWhatIsLostAndWhetherTheActorComesBack() {
     var supervised = withTwoWaiting(system.spawn(hanging.supervised(Restart.always())));
-    assertSays(supervised.interrupt(), "would be lost: 0.", "The actor comes back");
-    assertSays(supervised.stop(), "would be lost: 0.", "It does not come back");
+    assertSays(supervised.interrupt(), "Waiting messages: 2.", "The actor comes back");
+    assertSays(supervised.stop(), "Waiting messages: 2.", "It does not come back");
     assertSays(supervised.kill(), "would be lost: 2.", "It does not come back");
 
     var named =
         withTwoWaiting(system.actor(ActorType.of("mail", String.class, () -> hanging), "a"));
     assertSays(named.interrupt(), "would be lost: 2.", "comes back with its next message");
-    assertSays(named.stop(), "would be lost: 0.", "without its state in memory");
+    assertSays(named.stop(), "Waiting messages: 2.", "without its state in memory");
 
     Actor<String> skipping = (mailbox, _) -> mailbox.receive(_ -> Selection.skip());
-    assertSays(withTwoWaiting(system.spawn(skipping)).stop(), "would be lost: up to 3.");
+    assertSays(
+        withTwoWaiting(system.spawn(skipping)).stop(),
+        "Waiting messages: 3.",
+        "the skipped ones are lost");
 
     var byCause =
         withTwoWaiting(
             system.spawn(hanging.supervised(Supervision.byCause(_ -> Supervision.stop()))));
-    assertSays(byCause.interrupt(), "would be lost: up to 2.");
+    assertSays(byCause.interrupt(), "Waiting messages: 2.", "lost unless it restarts");
 
     ActorRef<String> stopping = system.spawn(hanging.supervised(Restart.always()));
     var _ = withTwoWaiting(stopping);

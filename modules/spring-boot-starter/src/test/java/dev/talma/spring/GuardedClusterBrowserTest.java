@@ -198,7 +198,7 @@ class GuardedClusterBrowserTest {
         "Stored messages and reminders come again");
     actor.send("send");
     confirm("would be lost: 3.", "has its stored state");
-    shows(".notice", "Done: Kill", "were lost: 3.");
+    shows(".notice", "Done: Kill", "Dead letters: 4.");
     go("#actors?search=mail:" + mail);
     shows(".stored", "1 stored actor", "/mail:" + mail);
   }
@@ -229,7 +229,7 @@ class GuardedClusterBrowserTest {
     shows(".details", "first");
     click("//button[.='Kill']");
     confirm("Kill /tree/sms on south", "would be lost: 1.", "as an OTP supervisor may do");
-    shows(".notice", "Done: Kill", "were lost: 1.");
+    shows(".notice", "Done: Kill", "Dead letters: 2.");
     Await.until("the supervisor has started its child again", SOON, () -> starts.get() == 2);
   }
 

@@ -64,16 +64,18 @@ final class CrashGroups {
 
   /// {@return the groups, the oldest first}
   List<RecentCrash> all() {
-    return types.values().stream()
-        .flatMap(it -> it.entrySet().stream())
-        .map(it -> shown(it.getKey(), it.getValue()))
+    return types.entrySet().stream()
+        .flatMap(type ->
+            type.getValue().entrySet().stream()
+                .map(it -> shown(type.getKey(), it.getKey(), it.getValue())))
         .sorted(Comparator.comparingLong(RecentCrash::number))
         .toList();
   }
 
-  private static RecentCrash shown(Key key, Group group) {
+  private static RecentCrash shown(String type, Key key, Group group) {
     return new RecentCrash(
         group.number,
+        type,
         key.path,
         group.count,
         List.copyOf(group.times),

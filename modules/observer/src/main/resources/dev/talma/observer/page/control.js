@@ -36,7 +36,8 @@ export function control(state, act, { message, effects }) {
       if (!current) return { text: "", obstacle: `This actor no longer runs on ${node}.` };
       return { text: text(current), obstacle: reason === null ? null : `These figures are old, because ${node} has not renewed them: ${reason}.` };
     };
-    if (await askOperator(act, { title: `${what}?`, now, confirm: verb, isDangerous: true })) await changeOne(act, what, () => act.ask(question, node));
+    if (!(await askOperator(act, { title: `${what}?`, now, confirm: verb, isDangerous: true }))) return;
+    await changeOne(act, what, () => act.ask(question, node), (id) => act.ask({ type: "Outcome", id }, node));
   };
   const quoted = message.length > MAX_QUOTED ? `${message.slice(0, MAX_QUOTED)}…` : message;
   const target = message === INITIALIZATION ? message : `the message ${quoted}`;

@@ -113,13 +113,14 @@ export function questionDialog(act) {
       { onSubmit: (/** @type {SubmitEvent} */ event) => end(submitted(event)) },
       h2(null, question.title),
       question.quote === undefined ? null : pre(null, question.quote),
-      p({ class: obstacle === null ? "" : "soft" }, now.text ?? question.text),
+      (now.text ?? question.text ?? "").split("\n").map((text) => p({ class: obstacle === null ? "" : "soft" }, text)),
       obstacle === null ? null : p({ class: "caution", role: "status" }, obstacle),
       div({ class: "filters" }, question.fields?.map((field) => textField(field))),
       div(
         { class: "actions" },
         question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null, class: question.isDangerous ? "danger" : "primary" }, now.confirm ?? question.confirm),
-        button({ type: "button", class: "plain", onClick: () => end(null) }, "Close"),
+        // Without a field, the browser would focus the first button, and a stray Enter would confirm.
+        button({ type: "button", class: "plain", autofocus: !question.fields?.length, onClick: () => end(null) }, "Close"),
       ),
     ),
   );

@@ -3,7 +3,7 @@
 
 import { isUnknown } from "./ask.js";
 import { askReason } from "./dialog.js";
-import { number, tag } from "./parts.js";
+import { number, sentence, tag } from "./parts.js";
 
 const { button, div, li, strong, ul } = tag;
 
@@ -12,7 +12,8 @@ const { button, div, li, strong, ul } = tag;
  * @typedef {import("./store.js").Failed} Failed
  * @typedef {{ type: string, name: string }} ActorId
  * @typedef {{ type: "Mended", done: number, refusals: string[], next: ActorId | null, gone?: number }} Mended
- * @typedef {{ text: string, reasons: string[], tone: "good" | "bad" | "warn", isRunning: boolean, canStop?: boolean }} Notice
+ * @typedef {{ text: string, reasons: string[], tone: "good" | "bad" | "warn", isRunning: boolean, canStop?: boolean, isFollowed?: boolean }} Notice
+ * @typedef {{ type: "Done", effect?: string | null, underWay?: string | null }} Done
  */
 
 const MOST_REASONS = 10;
@@ -20,14 +21,16 @@ const MOST_REASONS = 10;
 /** The notice of a change that is done disappears after this time. */
 const SHOWN_FOR = 20_000;
 
+/** The page asks so often about an action that is under way. */
+const FOLLOW_PAUSE = 1000;
 const LOOK_FIRST = "The page shows the current state as soon as it can read it. Check that before you try again.";
 
 /** @type {Notice[]} The running changes, and the result of the last one. */
 let notices = [];
 
-/** Called when the address changes, or a dialog opens. An unknown outcome stays until the next change. */
+/** Called when the address changes, or a dialog opens. An unknown outcome stays until the next change, and an action while it is under way. */
 export function dropResults() {
-  notices = notices.filter((each) => each.isRunning || each.tone === "warn");
+  notices = notices.filter((each) => each.isRunning || each.isFollowed || each.tone === "warn");
 }
 
 /**
@@ -38,7 +41,7 @@ export function dropResults() {
 async function withNotice(act, what, work) {
   /** @type {Notice} */
   const notice = { text: `${what}…`, reasons: [], tone: "good", isRunning: true };
-  notices = [...notices.filter((each) => each.isRunning), notice];
+  notices = [...notices.filter((each) => each.isRunning || each.isFollowed), notice];
   act.show();
   await work(notice);
   notice.isRunning = false;
@@ -52,17 +55,57 @@ async function withNotice(act, what, work) {
 }
 
 /**
- * Makes one change, whose outcome is done, not done or unknown.
+ * @param {Notice} notice
+ * @param {string} what
+ * @param {Done | Failed} reply
+ */
+function report(notice, what, reply) {
+  if (reply.type === "Done") {
+    const isFollowed = Boolean(reply.underWay);
+    Object.assign(notice, { text: `${isFollowed ? "Under way" : "Done"}: ${what}`, reasons: reply.effect?.split("\n") ?? [], tone: isFollowed ? "warn" : "good", isFollowed });
+  } else if (isUnknown(reply.reason)) {
+    Object.assign(notice, { text: `Unknown whether this was done: ${what}`, reasons: [reply.reason, LOOK_FIRST], tone: "warn", isFollowed: false });
+  } else {
+    Object.assign(notice, { text: `Not done: ${what}`, reasons: [reply.reason], tone: "bad" });
+  }
+}
+
+/**
+ * Renews the notice of an action until the action is over, or the operator closes the notice.
+ * @param {Act} act
+ * @param {Notice} notice
+ * @param {string} what
+ * @param {() => Promise<Done | Failed>} ask
+ */
+async function follow(act, notice, what, ask) {
+  let { reasons } = notice;
+  while (notice.isFollowed && notices.includes(notice)) {
+    await new Promise((resume) => setTimeout(resume, FOLLOW_PAUSE));
+    if (document.visibilityState === "hidden") continue;
+    const reply = await ask().catch(() => /** @type {Failed} */ ({ type: "Failed", reason: "The program does not answer" }));
+    if (reply.type === "Done" || isUnknown(reply.reason)) {
+      report(notice, what, reply);
+      ({ reasons } = notice);
+    } else {
+      notice.reasons = [...reasons, `These figures are old. ${sentence(reply.reason)}`];
+    }
+    act.show();
+  }
+}
+
+/**
+ * Makes one change, whose outcome is done, under way, not done or unknown.
  * @param {Act} act
  * @param {string} what
- * @param {() => Promise<{ type: "Done", effect?: string | null } | Failed>} ask
+ * @param {() => Promise<Done | Failed>} ask
+ * @param {(id: string) => Promise<Done | Failed>} [askAgain] asks about a change that is under way
  */
-export const changeOne = (act, what, ask) =>
+export const changeOne = (act, what, ask, askAgain) =>
   withNotice(act, what, async (notice) => {
     const reply = await ask();
-    if (reply.type === "Done") Object.assign(notice, { text: `Done: ${what}`, reasons: reply.effect ? [reply.effect] : [] });
-    else if (isUnknown(reply.reason)) Object.assign(notice, { text: `Unknown whether this was done: ${what}`, reasons: [reply.reason, LOOK_FIRST], tone: "warn" });
-    else Object.assign(notice, { text: `Not done: ${what}`, reasons: [reply.reason], tone: "bad" });
+    report(notice, what, reply);
+    const id = reply.type === "Done" ? reply.underWay : null;
+    if (id && askAgain) void follow(act, notice, what, () => askAgain(id));
   });
 
 /**

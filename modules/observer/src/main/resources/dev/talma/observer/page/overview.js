@@ -24,6 +24,9 @@ const WELL = "No problem was found";
 
 const UNSEEN = "A loop that blocks outside of a message may be missing here, and a leak or a hot name need not make a mailbox grow. ";
 
+const isOffline = () => connection.trouble !== null;
+const looking = () => (isOffline() ? "The current state is unknown" : LOOKING);
+
 export function overview(state, act) {
   const nodes = state.pulses();
   if (Object.keys(state.nodes).length === 0) return div({ class: "attention" }, h1(null, connection.trouble === null ? LOOKING : "Nothing is known"));
@@ -38,8 +41,8 @@ export function overview(state, act) {
       card(
         "Longest in one message",
         null,
-        work(state, nodes, "longest", (each) => -each.age, isLooking() ? LOOKING : "No actor is in a message that began over a second ago. The log and the metrics have earlier slow messages.", [
-          ["For at least", "number", (each) => duration(each.age)],
+        work(state, nodes, "longest", (each) => -each.age, isLooking() ? looking() : "No actor is in a message that began over a second ago. The log and the metrics have earlier slow messages.", [
+          ["For at least", "number", (each) => duration(each.age, Math.floor)],
           ["Message", "", (each) => simple(each.message ?? "")],
           ["Where", "wide minor", where],
         ]),
@@ -70,7 +73,7 @@ function work(state, nodes, field, order, none, columns) {
     .sort((one, other) => order(one.each) - order(other.each));
   const silent = silentNodes(state.nodes, "Pulse");
   const rows = all.length === 0
-    ? noneFound(none, none === LOOKING ? [] : silent)
+    ? noneFound(none, none === looking() ? [] : silent)
     : list(
         [["Actor", "main"], ...columns],
         all.slice(0, MAX_ROWS).map(({ node, each }) => ({
@@ -137,7 +140,8 @@ const PAST = { STUCK: "was stuck", FLOODED: "had many waiting messages", CRASHIN
 
 /** A trouble that is over. Its sentences are in the present tense, so they are folded away. */
 function ended(state, key, node, affected, trouble) {
-  const title = trouble.kind in PAST ? `${trouble.actors[0]} ${PAST[trouble.kind]}` : trouble.title;
+  const subject = trouble.problem === null ? trouble.actors[0] : `Actors of the type ${trouble.problem.subject}`;
+  const title = trouble.kind in PAST ? `${subject} ${PAST[trouble.kind]}` : trouble.title;
   return article(
     { key, class: "trouble over" },
     p(
@@ -157,11 +161,11 @@ function attention(state, act, nodes) {
   const silent = Object.entries(state.nodes).filter(([, reply]) => reply.type === "Failed");
   const title =
     present > 0
-      ? `${silent.length > 0 || nodes.some(([, pulse]) => pulse.troubles.filter(({ ended }) => ended === null).length >= MAX_TROUBLES) ? "At least " : ""}${count(present, "problem needs", "problems need")} attention${isLooking() ? ". Looking for more…" : ""}`
+      ? `${silent.length > 0 || nodes.some(([, pulse]) => pulse.troubles.filter(({ ended }) => ended === null).length >= MAX_TROUBLES) ? "At least " : ""}${count(present, "problem needs", "problems need")} attention${isLooking() && !isOffline() ? ". Looking for more…" : ""}`
       : silent.length > 0
         ? `${count(silent.length, "node does", "nodes do")} not answer`
         : isLooking()
-          ? LOOKING
+          ? looking()
           : WELL;
   return div(
     { class: "attention" },

@@ -26,15 +26,22 @@ export function bytes(value) {
   return mega < 1024 ? `${Math.round(mega)} MB` : `${(mega / 1024).toFixed(1)} GB`;
 }
 
-export function duration(millis) {
-  if (millis < 1000) return `${Math.round(millis)} ms`;
+/**
+ * @param {number} millis
+ * @param {(value: number) => number} [round] `Math.floor` for a lower bound
+ */
+export function duration(millis, round = Math.round) {
+  if (millis < 1000) return `${round(millis)} ms`;
+  if (millis < 10_000) return `${(round(millis / 100) / 10).toFixed(1)} s`;
   const seconds = millis / 1000;
-  if (seconds < 10) return `${seconds.toFixed(1)} s`;
-  if (seconds < 100) return `${Math.round(seconds)} s`;
-  const minutes = Math.round(seconds / 60);
+  if (seconds < 100) return `${round(seconds)} s`;
+  const minutes = round(seconds / 60);
   if (minutes < 120) return `${minutes} min`;
-  return minutes < 48 * 60 ? `${Math.round(minutes / 60)} h` : `${Math.round(minutes / 60 / 24)} days`;
+  return minutes < 48 * 60 ? `${round(minutes / 60)} h` : `${round(minutes / 60 / 24)} days`;
 }
+
+/** @param {string} text which may lack its full stop */
+export const sentence = (text) => (/[.!?…]$/.test(text.trim()) ? text.trim() : `${text.trim()}.`);
 
 /** The time zone of the browser, in which the page shows and reads all times. */
 export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -66,6 +73,9 @@ export const brief = (text) => text.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "");
 
 export const link = (view, node, path) =>
   `#${view}/${encodeURIComponent(node)}/${encodeURIComponent(path)}`;
+
+/** @param {string} path */
+export const isNamed = (path) => /^\/[^/]*:[^/]*$/.test(path);
 
 /** @param {{ type: string, name: string }} id of a named actor */
 export const pathOf = ({ type, name }) => `/${type}:${name.replace(/[%/]/g, encodeURIComponent)}`;
