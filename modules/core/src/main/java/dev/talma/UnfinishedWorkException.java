@@ -1,7 +1,8 @@
 package dev.talma;
 
-/// Thrown by [ActorSystem#close()] if the shutdown has given up accepted work, such as the messages of
-/// an actor that was too slow. The system has closed completely. The message names the actors.
+/// Thrown by [ActorSystem#close()] if the shutdown has lost work, such as the messages of an actor that
+/// was too slow, a clean-up that was killed, or a change that the store has not taken. The system has
+/// closed completely. The message names the actors.
 public final class UnfinishedWorkException extends TalmaException {
   private static final long serialVersionUID = 1L;
 

@@ -7,6 +7,7 @@ import dev.talma.internal.stored.CommitWaits;
 import dev.talma.internal.stored.ReminderTick;
 import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.ShutdownStake;
 import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.spi.Tracing.Trace;
 import java.util.ArrayList;
@@ -78,6 +79,12 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   @Override
   public List<DurableWork> inProgress() {
     return cell.currentWork();
+  }
+
+  @Override
+  public ShutdownStake stakeInProgress() {
+    ShutdownStake first = cell.current == null ? ShutdownStake.NONE : cell.current.stake();
+    return cell.received == null ? first : first.and(cell.received.stake());
   }
 
   @Override

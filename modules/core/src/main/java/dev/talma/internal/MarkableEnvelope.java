@@ -24,6 +24,8 @@ public class MarkableEnvelope extends Envelope {
           target.system.shutdown.losses.onDown(target, down);
         }
       }
+    } else if (isSendOfThread()) {
+      target.system.shutdown.losses.onSendOfThread(target);
     } else if (!(this instanceof AskEnvelope || this instanceof WithCause)) {
       isLate = work.createsLate();
     }

@@ -123,6 +123,7 @@ final class ShutdownSequence {
 
   private void finishJobs() {
     if (!movesWork()) {
+      losses.watch(); // not earlier for a move, which cancels work and tells the actor so
       jobs.await(system, deadline.forJobs());
     }
   }
@@ -136,8 +137,9 @@ final class ShutdownSequence {
       deadline.pauseDuring(system.extension().get()::leaveCluster);
       List<ActorRuntime<?>> remaining = system.top().descendants(ShutdownAcceptedWork::concerns);
       if (!ShutdownLosses.busyOf(remaining).isEmpty()) {
-        losses.watch();
+        losses.onWaitFailed();
       }
+      losses.watch();
       jobs.await(system, deadline.forJobs()); // those of actors that could not move
     }
   }
@@ -150,6 +152,7 @@ final class ShutdownSequence {
   }
 
   private void stopActors() {
+    losses.onStopsBeginning();
     system.stopActors();
     ShutdownWaiter.await(system.root(), Objects.requireNonNull(order).left());
   }
@@ -167,6 +170,7 @@ final class ShutdownSequence {
     if (order == null) {
       child.stopAtOnce(ExitReason.shutdown());
     } else {
+      losses.onStop(child);
       (child.commitHooks() == CommitHooks.NONE ? otherRestarts : durableRestarts).stop(child);
     }
   }
@@ -183,6 +187,8 @@ final class ShutdownSequence {
       if (!actor.isNamed && !actor.blueprint.role().isStreamStage()) {
         long left = Math.max(0, end - System.nanoTime());
         var time = Duration.ofNanos(actor.isScope() ? left : Math.min(left, timeFor(actor)));
+        losses.watch();
+        losses.onStop(actor);
         actor.stopAtOnce(ExitReason.shutdown());
         if (!actor.awaitTermination(time)) {
           if (!actor.stopTimeout().isZero()) {

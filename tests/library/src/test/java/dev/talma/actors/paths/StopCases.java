@@ -11,6 +11,7 @@ import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.tell;
 
 import dev.talma.Actor;
+import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import java.util.List;
@@ -77,6 +78,21 @@ final class StopCases {
                 })
             .client(client -> client.ask("bye"))
             .sees("ok"),
+        new PathCase("a stop follows a crash")
+            .supervised(Restart.always())
+            .on("boom", thenThrows(_ -> {}))
+            .on("row", actor -> actor.peer().send(tell("row")))
+            .client(client ->
+                client
+                    .ask("a")
+                    .act(cell -> {
+                      ActorRef<Word> actor = cell.actor();
+                      Stream.of("boom", "row")
+                          .forEach(it -> cell.path.style().send(actor, tell(it)));
+                      actor.stop();
+                    }))
+            .sees("ok")
+            .but(NAME_LIVES_ON, "ok peer:row"),
         new PathCase("a stop ends a deadline")
             .on("hold", actor -> actor.setDeadline("free", SOON))
             .on("free", actor -> actor.peer().send(tell("free")))
@@ -118,6 +134,16 @@ final class StopCases {
             })
             .client(client -> client.ask("a").ask("b").stop())
             .sees("ok ok peer:a peer:b"),
+        new PathCase("the clean-up of a shutdown starts a named actor, and asks it")
+            .only(path -> path.is(ActorPlace.RESTARTED))
+            .cleanUp(actor -> {
+              for (String item : actor.state.items()) {
+                Bag _ = actor.durablePeer().ask(Word.ask(item));
+              }
+              actor.state = actor.state.cleared();
+            })
+            .client(client -> client.ask("a").read())
+            .sees("ok [] peer:a"),
         new PathCase("the clean-up throws in the middle of its flush")
             .only(ExecutionPath::isDurable)
             .cleanUp(actor -> {

@@ -9,21 +9,26 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.TaskResult;
 import dev.talma.UnfinishedWorkException;
 import dev.talma.actors.contract.Style;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.ActorId;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.otp.Task;
+import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Closes generated batch programs. A shutdown runs on real time, so the timeouts are short, and no
+/// Closes generated batch programs, and keeps books of their items. A shutdown runs on real time, so the timeouts are short, and no
 /// outcome depends on the speed of the machine. `ShutdownDeadlineTest` checks the times on a virtual
 /// clock, and `JvmExitTest` checks the exit hook.
 class ShutdownLawsTest {
@@ -48,7 +53,18 @@ class ShutdownLawsTest {
     ASYNC,
     TASK,
     CHILD,
-    SELF
+    SELF,
+    /// A durable actor counts the item, and sends it back after its commit.
+    DURABLE,
+    /// The stage has crashed at a bad message, and waits for its restart.
+    BACK_OFF
+  }
+
+  /// For how long the store is down, from before the first item on.
+  enum Outage {
+    NONE,
+    SHORT,
+    ENDLESS
   }
 
   /// Something that never ends, and is no accepted work.
@@ -64,6 +80,20 @@ class ShutdownLawsTest {
 
   record Never() implements Request<Never, String> {}
 
+  record Count(ActorRef<String> stage) {}
+
+  private static final ActorType<Count> COUNTER =
+      ActorType.statefulFrom(
+              "counter",
+              Count.class,
+              Integer.class,
+              0,
+              (n, count, _) -> {
+                count.stage.send("done");
+                return n + 1;
+              })
+          .durable();
+
   private static String work(int millis) throws InterruptedException {
     assertFalse(new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS));
     return "done";
@@ -74,15 +104,53 @@ class ShutdownLawsTest {
     return "never";
   }
 
-  private record Program(Style style, List<Hop> hops, List<Noise> noises, int items, int millis) {
-    static Program of(long seed) {
+  /// The books of a run: each item arrives in memory, or in the store.
+  private static final class Books {
+    private static final ActorType<String> LEDGER =
+        ActorType.statefulFrom("ledger", String.class, Integer.class, 0, (n, _, _) -> n + 1)
+            .durable();
+
+    final MemoryStore store = new MemoryStore();
+    private final AtomicInteger inMemory = new AtomicInteger();
+
+    void enter(ActorSystem system, boolean isStored) {
+      if (isStored) {
+        system.actor(LEDGER, "main").send("item");
+      } else {
+        inMemory.incrementAndGet();
+      }
+    }
+
+    int arrived() {
+      return inMemory.get()
+          + Integer.parseInt(store.state(new ActorId("ledger", "main")).orElse("0"));
+    }
+  }
+
+  /// @param stopTimeout that of each spawned actor
+  private record Program(
+      Style style,
+      List<Hop> hops,
+      List<Noise> noises,
+      int items,
+      int millis,
+      boolean isStored,
+      Outage outage,
+      Duration backOff,
+      Duration stopTimeout) {
+    /// @param canFinish whether each outage and each back-off ends, and each stop has enough time
+    static Program of(long seed, boolean canFinish) {
       var random = new Random(seed * 7_919);
       return new Program(
           List.of(Style.values()).get(random.nextInt(Style.values().length)),
           some(random, Hop.values()),
           some(random, Noise.values()),
           1 + random.nextInt(4),
-          random.nextInt(40));
+          random.nextInt(40),
+          random.nextInt(3) > 0,
+          List.of(Outage.values()).get(random.nextInt(canFinish ? 2 : 3)),
+          canFinish || random.nextBoolean() ? STOP.dividedBy(3) : AGES,
+          canFinish ? Duration.ofMinutes(1) : STOP);
     }
 
     private static <T> List<T> some(Random random, T[] all) {
@@ -90,15 +158,31 @@ class ShutdownLawsTest {
     }
 
     /// The later stages start later, so they would stop first.
-    void start(ActorSystem system, AtomicInteger done) {
+    void start(ActorSystem system, Books books) {
       List<ActorRef<String>> stages = new ArrayList<>();
       for (Hop hop : hops) {
         int next = stages.size() + 1;
-        stages.add(system.spawn(style.of((it, ctx) -> pass(hop, it, stages.get(next), ctx))));
+        Actor<String> stage = style.of((it, ctx) -> pass(hop, it, stages.get(next), ctx));
+        stages.add(
+            spawn(system, stage.supervised(Restart.always().backoff(Backoff.fixed(backOff)))));
       }
-      stages.add(system.spawn(style.of((_, _) -> done.incrementAndGet())));
-      noises.forEach(noise -> startNoise(system, noise));
+      stages.add(spawn(system, style.of((_, _) -> books.enter(system, isStored))));
+      noises.forEach(noise -> startNoise(system, noise, stopTimeout));
+      if (outage != Outage.NONE) {
+        books.store.disconnect();
+      }
+      if (outage == Outage.SHORT) {
+        CompletableFuture.delayedExecutor(3 * STOP.toMillis(), TimeUnit.MILLISECONDS)
+            .execute(books.store::reconnect);
+      }
+      IntStream.range(0, hops.size())
+          .filter(i -> hops.get(i) == Hop.BACK_OFF)
+          .forEach(i -> stages.get(i).send("bad"));
       IntStream.range(0, items).forEach(_ -> stages.getFirst().send("item"));
+    }
+
+    private ActorRef<String> spawn(ActorSystem system, Actor<String> actor) {
+      return system.spawn(actor.stopTimeout(stopTimeout));
     }
 
     private void pass(Hop hop, String item, ActorRef<String> next, Context<String> ctx)
@@ -110,6 +194,13 @@ class ShutdownLawsTest {
       ActorRef<String> self = ctx.self();
       switch (hop) {
         case SEND -> next.send(work(millis).replace("done", "item"));
+        case BACK_OFF -> {
+          if (item.equals("bad")) {
+            throw new IllegalArgumentException(item);
+          }
+          next.send(item);
+        }
+        case DURABLE -> ctx.system().actor(COUNTER, self.name()).send(new Count(self));
         case SELF -> self.send(work(millis));
         case ASYNC -> ctx.async(() -> work(millis), TaskResult::orThrow);
         case CHILD -> ctx.spawn(style.<String>of((_, _) -> self.send(work(millis)))).send(item);
@@ -126,10 +217,15 @@ class ShutdownLawsTest {
     }
   }
 
-  private static void startNoise(ActorSystem system, Noise noise) {
+  private interface Spawner {
+    ActorRef<String> spawn(Actor<String> actor);
+  }
+
+  private static void startNoise(ActorSystem system, Noise noise, Duration stopTimeout) {
+    Spawner spawner = it -> system.spawn(it.stopTimeout(stopTimeout));
     boolean isAsync = noise == Noise.FEED_WITH_ASYNC || noise == Noise.TIMER_WITH_ASYNC;
     ActorRef<String> sink =
-        system.spawn(
+        spawner.spawn(
             Style.HANDLER.of((it, ctx) -> {
               if (isAsync && !it.equals("done")) {
                 ctx.async(() -> work(5), _ -> "done");
@@ -145,7 +241,7 @@ class ShutdownLawsTest {
             }
           });
       case TIMER, TIMER_WITH_ASYNC ->
-          system.spawn(
+          spawner.spawn(
               Actor.of(
                   String.class,
                   (mailbox, ctx) -> {
@@ -153,7 +249,7 @@ class ShutdownLawsTest {
                     mailbox.forEach(sink::send);
                   }));
       case POLL ->
-          system.spawn(
+          spawner.spawn(
               Actor.of(
                   String.class,
                   (mailbox, ctx) -> {
@@ -162,14 +258,14 @@ class ShutdownLawsTest {
                     mailbox.forEach(_ -> poll.run());
                   }));
       case SESSION ->
-          system
+          spawner
               .spawn(
                   Actor.of(String.class, (mailbox, _) -> mailbox.forEach(_ -> mailbox.poll(AGES))))
               .send("open");
       case OPEN_ASK -> {
         ActorRef<Never> silent = system.spawn(Style.HANDLER.of((it, ctx) -> ctx.deferReply(it)));
         Handler<String> asker = (_, ctx) -> ctx.ask(silent, new Never(), AGES, it -> it, _ -> "no");
-        system.spawn(Style.HANDLER.of(asker)).send("ask");
+        spawner.spawn(Style.HANDLER.of(asker)).send("ask");
       }
     }
   }
@@ -183,35 +279,41 @@ class ShutdownLawsTest {
     return ActorSystem.create("batch", s -> s.withStopTimeout(STOP).withShutdownTimeout(timeout));
   }
 
+  private static ActorSystem system(Duration timeout, Books books) {
+    return ActorSystem.create(
+        "batch", s -> s.withStore(books.store).withStopTimeout(STOP).withShutdownTimeout(timeout));
+  }
+
   /// The test would not end if a feed, a timer or a waiting actor extended the wait.
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("CL-6")
   void longTimeoutFinishesAllAcceptedWorkAndWaitsForNothingElse(long seed) {
-    Program program = Program.of(seed);
-    var done = new AtomicInteger();
-    try (ActorSystem system = system(AGES)) {
-      program.start(system, done);
+    Program program = Program.of(seed, /* canFinish= */ true);
+    var books = new Books();
+    try (ActorSystem system = system(AGES, books)) {
+      program.start(system, books);
     }
-    assertEquals(program.items, done.get(), program::toString);
+    assertEquals(program.items, books.arrived(), program::toString);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("CL-8")
-  void shortTimeoutFinishesAllAcceptedWorkOrThrows(long seed) {
-    Program program = Program.of(seed);
-    var done = new AtomicInteger();
-    ActorSystem system = system(Duration.ofMillis(new Random(seed * 7_919).nextInt(1, 120)));
-    program.start(system, done);
+  void shortTimeoutFinishesAllAcceptedWorkOrThrows(long seed) throws InterruptedException {
+    Program program = Program.of(seed, /* canFinish= */ false);
+    var books = new Books();
+    ActorSystem system = system(Duration.ofMillis(new Random(seed * 7_919).nextInt(1, 300)), books);
+    program.start(system, books);
     boolean hasThrown = false;
     try {
       system.close();
     } catch (UnfinishedWorkException _) {
       hasThrown = true;
     }
-    assertTrue(hasThrown || done.get() == program.items, () -> done + " items of " + program);
-    assertTrue(system.isTerminated());
+    int arrived = books.arrived();
+    assertTrue(hasThrown || arrived == program.items, () -> arrived + " items of " + program);
+    assertTrue(system.awaitTermination(AGES)); // the store's last call can outlast a tiny timeout
   }
 
   /// The rows take 12 s, which is longer than the first wait and a stop timeout together.

@@ -51,6 +51,7 @@ public final class CommitStateMachine {
   private CommitMachineEvent.@Nullable Awaited awaited;
   private boolean hasSender;
   private boolean hasTimer;
+  private boolean hasDroppedUnreported;
   private int reads;
 
   /// @param isShared whether another process may take the state over. If so, even a unit of work
@@ -182,6 +183,7 @@ public final class CommitStateMachine {
   }
 
   private void drop(UnitOfWork unit, List<CommitMachineCommand> commands) {
+    hasDroppedUnreported |= unit.isUnreported;
     if (unit.isInternal()) {
       commands.add(new CommitMachineCommand.Abandon(unit));
     } else {
@@ -217,6 +219,16 @@ public final class CommitStateMachine {
   /// Whether no unit of work waits for the store, and no output is being sent.
   public boolean isSettled() {
     return batcher.isEmpty() && !hasSender;
+  }
+
+  /// {@return the [accepted][UnitOfWork#accepted] units of work that are not stored, or have unsent outputs}
+  public int accepted() {
+    return batcher.accepted();
+  }
+
+  /// Whether an [unreported][UnitOfWork#isUnreported] unit of work was dropped, or still waits for the store.
+  public boolean lacksChange() {
+    return hasDroppedUnreported || batcher.hasUnreported();
   }
 
   /// Whether the store still has to load, save or find something.

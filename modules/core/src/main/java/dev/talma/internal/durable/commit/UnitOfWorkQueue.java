@@ -30,6 +30,17 @@ final class UnitOfWorkQueue {
   /// The sum of the weights of the units of work whose outputs are not sent yet.
   private int weight;
 
+  /// The sum of [UnitOfWork#accepted] of the same units of work.
+  private int accepted;
+
+  int accepted() {
+    return accepted;
+  }
+
+  boolean hasUnreported() {
+    return Stream.concat(storing.stream(), queue.stream()).anyMatch(it -> it.isUnreported);
+  }
+
   boolean hasRoom() {
     return weight < MOST_WAITING;
   }
@@ -46,6 +57,7 @@ final class UnitOfWorkQueue {
   /// merged, so that only the last of their states stays in memory.
   void add(UnitOfWork unit) {
     weight += unit.weight();
+    accepted += unit.accepted;
     UnitOfWork last = queue.peekLast();
     if (last != null
         && last.works.isEmpty()
@@ -99,6 +111,7 @@ final class UnitOfWorkQueue {
   /// Called when the outputs of a stored batch are sent.
   void released(UnitOfWork stored) {
     weight -= stored.weight();
+    accepted -= stored.accepted;
   }
 
   /// Takes the batch back, so that the next batch is its first half.
@@ -122,6 +135,7 @@ final class UnitOfWorkQueue {
     queue.clear();
     batch = null;
     weight -= all.stream().mapToInt(UnitOfWork::weight).sum();
+    accepted -= all.stream().mapToInt(it -> it.accepted).sum();
     isUrgent = false;
     return all;
   }

@@ -4,6 +4,7 @@ import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.ShutdownStake;
 import dev.talma.internal.work.StoredMessageTransport;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,9 @@ public interface ActorHost {
 
   /// {@return the work that the actor is handling}
   List<DurableWork> inProgress();
+
+  /// {@return the stake of the messages that the actor is handling}
+  ShutdownStake stakeInProgress();
 
   /// {@return work from the front of the mailbox}
   List<DurableWork> waiting(int most);
