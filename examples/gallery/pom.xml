@@ -47,6 +47,12 @@
       <groupId>dev.talma</groupId>
       <artifactId>talma-observer</artifactId>
     </dependency>
+    <!-- The crawler's rate limit, concurrency limit and retries. -->
+    <dependency>
+      <groupId>dev.failsafe</groupId>
+      <artifactId>failsafe</artifactId>
+      <version>3.3.2</version>
+    </dependency>
     <!-- The JDK has a WebSocket client, but no server. -->
     <dependency>
       <groupId>org.java-websocket</groupId>

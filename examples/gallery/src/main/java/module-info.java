@@ -1,6 +1,7 @@
 /// The examples. The examples use only the exported packages of Talma.
 @SuppressWarnings("requires-automatic") // the driver of PostgreSQL has no module descriptor
 module dev.talma.examples {
+  requires dev.failsafe.core;
   requires dev.talma;
   requires dev.talma.cluster;
   requires dev.talma.observer;

@@ -44,6 +44,7 @@ final class Main {
               "durable-counter",
               "practical.DurableCounter",
               "[FILE]: goes on counting at its next run, also after kill -9"),
+          new Example("crawler", "practical.Crawler", "a rate limit and retries with Failsafe"),
           new Example("cache-ttl", "practical.CacheTtl", "entries expire, loads are shared"),
           new Example(
               "session-manager",
