@@ -20,7 +20,7 @@ class Actors {
     return ActorType.of(
             "device",
             Device.class,
-            name -> Device.actor(name, patience, alerts).supervised(Restart.always()))
+            () -> DeviceActor.actor(patience, alerts).supervised(Restart.always()))
         .withState(Device.Status.class)
         .durable()
         .withIndex(Device.STATE);

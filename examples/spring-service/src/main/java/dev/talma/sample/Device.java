@@ -1,22 +1,18 @@
 package dev.talma.sample;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Rejection;
 import dev.talma.Request;
 import dev.talma.durable.Index;
-import dev.talma.spring.ActorRefs;
 import dev.talma.streams.Subscribe;
-import dev.talma.streams.Subscribers;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// The messages and the code of a device. A device that sends no readings for some time is silent,
-/// and causes an alert.
+/// The messages and the state of a device; [DeviceActor] has its code. A device that sends no
+/// readings for some time is silent, and causes an alert.
 sealed interface Device {
   /// Finds the devices that are `silent`, or `reporting`.
   Index<Status> STATE =
@@ -68,57 +64,5 @@ sealed interface Device {
     Status whenSilent() {
       return new Status(readings, last, true);
     }
-  }
-
-  /// {@return the code of a device}
-  ///
-  /// @param name the name of the device
-  /// @param patience how long a device may send no readings
-  /// @param alerts gets an alert when the device falls silent
-  static Actor<Device> actor(String name, Duration patience, ActorRefs<Alerts> alerts) {
-    return Actor.stateful(
-        () -> Status.NEW,
-        (status, message, ctx) -> {
-          var viewers = Subscribers.of(ctx, Watch.class);
-          return switch (message) {
-            case Report report -> {
-              Status next = status.after(report.reading());
-              ctx.remind("silence", patience, new NoReading()); // replaces the former reminder
-              viewers.send(next);
-              ctx.reply(report, next);
-              yield next;
-            }
-            case Installed _ -> {
-              ctx.remind("silence", patience, new NoReading());
-              yield status;
-            }
-            case NoReading _ -> {
-              Status next = status.whenSilent();
-              status
-                  .last()
-                  .ifPresent(last -> alerts.get("all").send(new Alerts.Raise(name, last.at())));
-              viewers.send(next);
-              yield next;
-            }
-            case Acknowledge acknowledge -> {
-              if (!status.silent()) {
-                throw status.equals(Status.NEW) ? new Unknown() : new NotSilent();
-              }
-              Status next = new Status(status.readings(), status.last(), false);
-              ctx.remind("silence", patience, new NoReading());
-              viewers.send(next);
-              ctx.reply(acknowledge, next);
-              yield next;
-            }
-            case Watch watch -> {
-              viewers.add(watch, status);
-              yield status;
-            }
-            case Show show -> {
-              ctx.reply(show, status);
-              yield status;
-            }
-          };
-        });
   }
 }
