@@ -7,29 +7,34 @@ import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.time.Duration;
 
-record Add(int amount) implements Request<Add, Integer> {} // the reply is the new count
+sealed interface Counter {
+  record Add(int amount) implements Counter, Request<Counter, Integer> {} // replies with the count
+}
 
-ActorType<Add> counter(String name, int initial) {
+ActorType<Counter> counter(String name, int initial) {
   return ActorType.stateful(
       name,
-      Add.class,
+      Counter.class,
       Integer.class,
       () -> initial,
-      (count, add, ctx) -> {
-        ctx.reply(add, count + add.amount());
-        return count + add.amount();
-      });
+      (count, message, ctx) ->
+          switch (message) {
+            case Counter.Add add -> {
+              ctx.reply(add, count + add.amount());
+              yield count + add.amount();
+            }
+          });
 }
 
 // An actor: its count is lost when the JVM ends.
-final ActorType<Add> views = counter("views", 0);
+final ActorType<Counter> views = counter("views", 0);
 
 // A durable actor: its count is in the store.
-final ActorType<Add> stock = counter("stock", 3).durable();
+final ActorType<Counter> stock = counter("stock", 3).durable();
 
 // A workflow: it takes one piece from the stock, and calls an external service.
 String order(String item, Workflow flow) {
-  int left = flow.ask("reserve", stock, item, new Add(-1));
+  int left = flow.ask("reserve", stock, item, new Counter.Add(-1));
   flow.run("ship", key -> IO.println("Shipping " + item));
   return left + " left";
 }
@@ -40,6 +45,6 @@ void main() {
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(store).withTypes(stock, orders.actors()))) {
     IO.println("Order: " + orders.on(system, "4711").start("tea").result(Duration.ofMinutes(1)));
-    IO.println("Views: " + system.actor(views, "tea").ask(new Add(1)));
+    IO.println("Views: " + system.actor(views, "tea").ask(new Counter.Add(1)));
   }
 }

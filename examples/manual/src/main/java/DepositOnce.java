@@ -6,29 +6,34 @@ import dev.talma.RequestFailedException;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
-record Deposit(long cents) implements Request<Deposit, Long> {}
+sealed interface Wallet {
+  record Deposit(long cents) implements Wallet, Request<Wallet, Long> {}
+}
 
-final ActorType<Deposit> wallets =
+final ActorType<Wallet> wallets =
     ActorType.stateful(
             "wallet",
-            Deposit.class,
+            Wallet.class,
             Long.class,
             () -> 0L,
-            (balance, deposit, ctx) -> {
-              ctx.reply(deposit, balance + deposit.cents());
-              return balance + deposit.cents();
-            })
+            (balance, message, ctx) ->
+                switch (message) {
+                  case Wallet.Deposit deposit -> {
+                    ctx.reply(deposit, balance + deposit.cents());
+                    yield balance + deposit.cents();
+                  }
+                })
         .durable();
 
 void main() {
   var store = Stores.sqlite(Path.of("deposits.db"));
   try (var system = ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets))) {
-    ActorRef<Deposit> ada = system.actor(wallets, "ada");
-    IO.println("First: " + ada.askOnce("payment-1", new Deposit(100)));
-    IO.println("Repeated: " + ada.askOnce("payment-1", new Deposit(100)));
-    IO.println("Another id: " + ada.askOnce("payment-2", new Deposit(100)));
+    ActorRef<Wallet> ada = system.actor(wallets, "ada");
+    IO.println("First: " + ada.askOnce("payment-1", new Wallet.Deposit(100)));
+    IO.println("Repeated: " + ada.askOnce("payment-1", new Wallet.Deposit(100)));
+    IO.println("Another id: " + ada.askOnce("payment-2", new Wallet.Deposit(100)));
     try {
-      ada.askOnce("payment-1", new Deposit(999));
+      ada.askOnce("payment-1", new Wallet.Deposit(999));
     } catch (RequestFailedException e) {
       IO.println("Another amount: " + e.getCause().getClass().getSimpleName());
     }

@@ -48,7 +48,9 @@ final class WalletHandler implements Handler<Wallet> {
   }
 }
 
-record PayWithFee(long cents, String to) implements Request<PayWithFee, Done> {}
+sealed interface FeeWallet {}
+
+record PayWithFee(long cents, String to) implements FeeWallet, Request<FeeWallet, Done> {}
 
 record FeeFor(long cents) implements Request<FeeFor, Long> {}
 
@@ -58,16 +60,22 @@ final ActorType<FeeFor> tariffs =
         FeeFor.class,
         () -> Actor.handler(() -> (fee, ctx) -> ctx.reply(fee, fee.cents() / 100)));
 
-final class WalletWithFees implements Handler<PayWithFee> {
+final class WalletWithFees implements Handler<FeeWallet> {
   private long balance;
 
   @Override
-  public void init(Context<PayWithFee> ctx) {
+  public void init(Context<FeeWallet> ctx) {
     balance = ctx.saved(Long.class).orElse(1_000L);
   }
 
   @Override
-  public void handle(PayWithFee pay, Context<PayWithFee> ctx) {
+  public void handle(FeeWallet message, Context<FeeWallet> ctx) {
+    switch (message) {
+      case PayWithFee pay -> pay(pay, ctx);
+    }
+  }
+
+  private void pay(PayWithFee pay, Context<FeeWallet> ctx) {
     long fee = ctx.system().actor(tariffs, "eu").ask(new FeeFor(pay.cents())); // first the ask
     balance -= pay.cents() + fee; // then the changes, which share one commit
     ctx.save(balance);
@@ -80,9 +88,9 @@ void main() throws InterruptedException {
   var withFees =
       ActorType.of(
               "wallet-with-fees",
-              PayWithFee.class,
+              FeeWallet.class,
               () ->
-                  Actor.handler(PayWithFee.class, WalletWithFees::new)
+                  Actor.handler(FeeWallet.class, WalletWithFees::new)
                       .supervised(Supervision.resume()))
           .withState(Long.class)
           .durable();

@@ -9,19 +9,24 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Set;
 
-record Place(long cents) {}
+sealed interface Command {
+  record Place(long cents) implements Command {}
+}
 
 record Order(String status, long cents) {}
 
 final Index<Order> byStatus = Index.of("status", Order.class, order -> Set.of(order.status()));
 
-final ActorType<Place> orders =
+final ActorType<Command> orders =
     ActorType.stateful(
             "order",
-            Place.class,
+            Command.class,
             Order.class,
             () -> new Order("NEW", 0),
-            (_, place, _) -> new Order("OPEN", place.cents()))
+            (_, message, _) ->
+                switch (message) {
+                  case Command.Place(long cents) -> new Order("OPEN", cents);
+                })
         .durable()
         .withIndex(byStatus);
 
@@ -31,11 +36,11 @@ void main() throws SQLException, InterruptedException {
     String url = "jdbc:sqlite:shop.db?transaction_mode=IMMEDIATE&busy_timeout=30000";
     try (Connection connection = DriverManager.getConnection(url)) {
       connection.setAutoCommit(false);
-      Transactions.of(system).send(connection, orders, "order-1", new Place(500));
+      Transactions.of(system).send(connection, orders, "order-1", new Command.Place(500));
       connection.rollback();
 
       // your own SQL on this connection belongs here
-      Transactions.of(system).send(connection, orders, "order-2", new Place(700));
+      Transactions.of(system).send(connection, orders, "order-2", new Command.Place(700));
       connection.commit();
     }
     while (system.find(orders, byStatus, "OPEN", "", 100).isEmpty()) {

@@ -12,49 +12,59 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-record Place(String item) {}
+sealed interface Order {
+  record Place(String item) implements Order {}
+}
 
-record Sale(String item) {}
+sealed interface Ledger {
+  record Sale(String item) implements Ledger {}
+}
 
 final Map<String, Integer> prices = new ConcurrentHashMap<>();
 final CountDownLatch delivered = new CountDownLatch(1); // only lets main wait
 
-Actor<Sale> ledger() {
+Actor<Ledger> ledger() {
   return Actor.stateful(
       () -> 0,
-      (cents, sale, ctx) -> {
-        if (!prices.containsKey(sale.item())) {
-          throw new IllegalStateException("no price for " + sale.item());
-        }
-        IO.println("Booked: " + sale.item());
-        delivered.countDown();
-        return cents + prices.get(sale.item());
-      });
+      (cents, message, ctx) ->
+          switch (message) {
+            case Ledger.Sale(String item) -> {
+              if (!prices.containsKey(item)) {
+                throw new IllegalStateException("no price for " + item);
+              }
+              IO.println("Booked: " + item);
+              delivered.countDown();
+              yield cents + prices.get(item);
+            }
+          });
 }
 
-final ActorType<Sale> ledgers =
-    ActorType.of("ledger", Sale.class, () -> ledger().supervised(Restart.always()))
+final ActorType<Ledger> ledgers =
+    ActorType.of("ledger", Ledger.class, () -> ledger().supervised(Restart.always()))
         .withState(Integer.class)
         .durable()
         .withRetries(new Retries(3, Backoff.fixed(Duration.ofMillis(100))));
 
-final ActorType<Place> orders =
+final ActorType<Order> orders =
     ActorType.stateful(
             "order",
-            Place.class,
+            Order.class,
             String.class,
             () -> "",
-            (_, place, ctx) -> {
-              ctx.system().actor(ledgers, "shop").send(new Sale(place.item())); // is stored
-              return place.item();
-            })
+            (_, message, ctx) ->
+                switch (message) {
+                  case Order.Place(String item) -> {
+                    ctx.system().actor(ledgers, "shop").send(new Ledger.Sale(item)); // is stored
+                    yield item;
+                  }
+                })
         .durable();
 
 void main() throws InterruptedException {
   var store = Stores.sqlite(Path.of("sales.db"));
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(store).withTypes(orders, ledgers))) {
-    system.actor(orders, "4711").send(new Place("tea"));
+    system.actor(orders, "4711").send(new Order.Place("tea"));
 
     ParkedWork parked = system.parkedWork();
     while (parked.count() == 0) {

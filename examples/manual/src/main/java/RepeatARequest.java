@@ -9,14 +9,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-record Deposit(long cents) implements Request<Deposit, Long> {}
+sealed interface Wallet {
+  record Deposit(long cents) implements Wallet, Request<Wallet, Long> {}
+}
 
 final AtomicBoolean crashes = new AtomicBoolean(true);
 
-long deposit(ActorRef<Deposit> wallet, String id, long cents) throws InterruptedException {
+long deposit(ActorRef<Wallet> wallet, String id, long cents) throws InterruptedException {
   for (int attempt = 1; ; attempt++) {
     try {
-      return wallet.askOnce(id, new Deposit(cents), Duration.ofSeconds(10));
+      return wallet.askOnce(id, new Wallet.Deposit(cents), Duration.ofSeconds(10));
     } catch (RequestFailedException e) {
       throw e; // final: a repetition with this id fails again
     } catch (AskException e) {
@@ -32,15 +34,19 @@ void main() throws InterruptedException {
   var wallets =
       ActorType.stateful(
               "wallet",
-              Deposit.class,
+              Wallet.class,
               Long.class,
               () -> 0L,
-              (balance, deposit, ctx) -> {
+              (balance, message, ctx) -> {
                 if (crashes.getAndSet(false)) {
                   throw new IllegalStateException("The first request fails");
                 }
-                ctx.reply(deposit, balance + deposit.cents());
-                return balance + deposit.cents();
+                return switch (message) {
+                  case Wallet.Deposit deposit -> {
+                    ctx.reply(deposit, balance + deposit.cents());
+                    yield balance + deposit.cents();
+                  }
+                };
               })
           .durable();
   var store = Stores.sqlite(Path.of("repeats.db"));

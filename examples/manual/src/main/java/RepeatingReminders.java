@@ -10,28 +10,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 
-record CleanUp() {}
+sealed interface Archive {
+  record CleanUp() implements Archive {}
+}
 
-final ActorType<CleanUp> archives =
+final ActorType<Archive> archives =
     ActorType.stateful(
             "archive",
-            CleanUp.class,
+            Archive.class,
             Integer.class,
             ctx -> { // runs at each start, and returns the initial state
-              ctx.remindEvery("clean-up", Duration.ofDays(30), new CleanUp());
+              ctx.remindEvery("clean-up", Duration.ofDays(30), new Archive.CleanUp());
               return 0;
             },
             (runs, message, ctx) -> runs + 1)
         .durable();
 
-final ActorType<CleanUp> monthlies =
+final ActorType<Archive> monthlies =
     ActorType.stateful(
             "monthly",
-            CleanUp.class,
+            Archive.class,
             Integer.class,
             ctx -> {
               ctx.remindOn(
-                  "clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
+                  "clean-up",
+                  Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")),
+                  new Archive.CleanUp());
               IO.println("Has a reminder: " + ctx.reminder("clean-up").isPresent());
               return 0;
             },
@@ -54,8 +58,8 @@ void main() {
   var store = Stores.sqlite(Path.of("jobs.db"));
   try (var system =
       ActorSystem.create("app", s -> s.withStore(store).withTypes(report, archives, monthlies))) {
-    system.actor(archives, "ada").send(new CleanUp());
-    system.actor(monthlies, "ada").send(new CleanUp());
+    system.actor(archives, "ada").send(new Archive.CleanUp());
+    system.actor(monthlies, "ada").send(new Archive.CleanUp());
   }
 }
 

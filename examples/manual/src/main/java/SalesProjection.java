@@ -11,21 +11,26 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.sqlite.SQLiteDataSource;
 
-record Sell(int pieces) implements Request<Sell, Done> {}
+sealed interface Product {
+  record Sell(int pieces) implements Product, Request<Product, Done> {}
+}
 
 record Sold(int pieces) {}
 
-final ActorType<Sell> products =
+final ActorType<Product> products =
     ActorType.stateful(
             "product",
-            Sell.class,
+            Product.class,
             Integer.class,
             () -> 100, // the pieces in stock
-            (stock, sell, ctx) -> {
-              ctx.emit(new Sold(sell.pieces()));
-              ctx.reply(sell);
-              return stock - sell.pieces();
-            })
+            (stock, message, ctx) ->
+                switch (message) {
+                  case Product.Sell sell -> {
+                    ctx.emit(new Sold(sell.pieces()));
+                    ctx.reply(sell);
+                    yield stock - sell.pieces();
+                  }
+                })
         .durable()
         .withEvents(Sold.class);
 
@@ -48,8 +53,8 @@ void main() throws SQLException {
     var store = Stores.sqlite(Path.of("products.db"));
     try (var system =
         ActorSystem.create("shop", s -> s.withStore(store).withTypes(products, sales.actors()))) {
-      system.actor(products, "tea").ask(new Sell(2));
-      system.actor(products, "tea").ask(new Sell(3));
+      system.actor(products, "tea").ask(new Product.Sell(2));
+      system.actor(products, "tea").ask(new Product.Sell(3));
       for (Event<Sold> event : system.events(products, Sold.class, "tea", 0, 100)) {
         IO.println("Event " + event.number() + ": " + event.value());
       }

@@ -7,9 +7,13 @@ import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
-record Sell(int pieces) implements Request<Sell, Done> {}
+sealed interface Product {
+  record Sell(int pieces) implements Product, Request<Product, Done> {}
+}
 
-record Sold(int pieces) {}
+sealed interface Buyer {}
+
+record Sold(int pieces) implements Buyer {}
 
 final CountDownLatch received = new CountDownLatch(1);
 
@@ -17,27 +21,34 @@ void main() throws InterruptedException {
   var products =
       ActorType.stateful(
               "product",
-              Sell.class,
+              Product.class,
               Integer.class,
               () -> 100,
-              (stock, sell, ctx) -> {
-                ctx.emit(new Sold(sell.pieces()));
-                ctx.reply(sell);
-                return stock - sell.pieces();
-              })
+              (stock, message, ctx) ->
+                  switch (message) {
+                    case Product.Sell sell -> {
+                      ctx.emit(new Sold(sell.pieces()));
+                      ctx.reply(sell);
+                      yield stock - sell.pieces();
+                    }
+                  })
           .durable()
           .withEvents(Sold.class);
   var buyers =
       ActorType.stateful(
               "buyer",
-              Sold.class,
+              Buyer.class,
               Integer.class,
               () -> 0,
-              (missing, sold, ctx) -> {
-                IO.println("Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
-                received.countDown();
-                return missing + sold.pieces();
-              })
+              (missing, message, ctx) ->
+                  switch (message) {
+                    case Sold sold -> {
+                      IO.println(
+                          "Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
+                      received.countDown();
+                      yield missing + sold.pieces();
+                    }
+                  })
           .durable();
   var reorders =
       Projection.sending(
@@ -49,7 +60,7 @@ void main() throws InterruptedException {
   try (var system =
       ActorSystem.create(
           "shop", s -> s.withStore(store).withTypes(products, buyers, reorders.actors()))) {
-    system.actor(products, "tea").ask(new Sell(2));
+    system.actor(products, "tea").ask(new Product.Sell(2));
     received.await();
   }
 }

@@ -5,18 +5,23 @@ import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.util.Map;
 
-record Deposit(long cents) implements Request<Deposit, Long> {}
+sealed interface Wallet {
+  record Deposit(long cents) implements Wallet, Request<Wallet, Long> {}
+}
 
-final ActorType<Deposit> wallets =
+final ActorType<Wallet> wallets =
     ActorType.stateful(
             "wallet",
-            Deposit.class,
+            Wallet.class,
             Long.class,
             () -> 0L,
-            (balance, deposit, ctx) -> {
-              ctx.reply(deposit, balance + deposit.cents());
-              return balance + deposit.cents();
-            })
+            (balance, message, ctx) ->
+                switch (message) {
+                  case Wallet.Deposit deposit -> {
+                    ctx.reply(deposit, balance + deposit.cents());
+                    yield balance + deposit.cents();
+                  }
+                })
         .durable();
 
 ActorSystem open(String group) {
@@ -30,7 +35,8 @@ void main() {
     var systemOfTenant = Map.of("acme", first, "globex", first, "initech", second);
     for (String tenant : new String[] {"acme", "initech"}) {
       ActorSystem system = systemOfTenant.get(tenant);
-      long balance = system.actor(wallets, tenant + "/ada").askOnce("payment-1", new Deposit(100));
+      long balance =
+          system.actor(wallets, tenant + "/ada").askOnce("payment-1", new Wallet.Deposit(100));
       IO.println(tenant + " in " + system.name() + ": " + balance);
     }
   }

@@ -11,15 +11,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-record Withdraw(int cents) implements Request<Withdraw, Integer> {}
+sealed interface Account {}
 
-final ActorType<Withdraw> accounts =
-    ActorType.stateful("account", Withdraw.class, Integer.class, () -> 100, this::withdraw)
-        .durable();
+record Withdraw(int cents) implements Account, Request<Account, Integer> {}
 
-int withdraw(int balance, Withdraw withdraw, Context<Withdraw> ctx) {
-  ctx.reply(withdraw, balance - withdraw.cents());
-  return balance - withdraw.cents();
+final ActorType<Account> accounts =
+    ActorType.stateful("account", Account.class, Integer.class, () -> 100, this::book).durable();
+
+int book(int balance, Account message, Context<Account> ctx) {
+  return switch (message) {
+    case Withdraw withdraw -> {
+      ctx.reply(withdraw, balance - withdraw.cents());
+      yield balance - withdraw.cents();
+    }
+  };
 }
 
 List<String> findItems(String customer) {

@@ -71,7 +71,7 @@ sealed interface Show {
         String customer = holds.remove(sell.order());
         if (customer != null) {
           unsold--;
-          ctx.system().actor(Points.TYPE, customer).send(new Points(10)); // a stored message
+          ctx.system().actor(Points.TYPE, customer).send(new Points.Add(10)); // a stored message
           ctx.emit(new Sold(sell.order()));
         }
         ctx.reply(sell, customer != null);

@@ -57,6 +57,6 @@ class TicketsTest {
     trial.request(s -> purchases.on(s, "hamlet/1").start(new Purchase("hamlet", "1")));
     ActorSystem system = trial.settle(); // for timers and reminders, call trial.sleep first
     assertEquals(List.of(true), List.copyOf(bank.isPaid.values()));
-    assertEquals(10, system.actor(Points.TYPE, "ada").ask(new Points(0)));
+    assertEquals(10, system.actor(Points.TYPE, "ada").ask(new Points.Add(0)));
   }
 }

@@ -63,13 +63,13 @@ public final class TicketsStory {
     assertEquals(
         List.of("charge hamlet/1", "charge hamlet/2", "charge hamlet/3"), story.effects(""));
     assertEquals(97, show.ask(new Show.Free()));
-    assertEquals(30, system.actor(Points.TYPE, "ada").ask(new Points(0)));
+    assertEquals(30, system.actor(Points.TYPE, "ada").ask(new Points.Add(0)));
     assertEquals("1,2,3", sold(reports));
 
     assertTrue(system.erase(Points.TYPE, "ada"));
     assertTrue(system.erase(Show.TYPE, "hamlet"));
     assertTrue(system.erase(Countdown.TYPE, "doors"));
-    assertEquals(0, system.actor(Points.TYPE, "ada").ask(new Points(0)));
+    assertEquals(0, system.actor(Points.TYPE, "ada").ask(new Points.Add(0)));
     assertEquals(100, show.ask(new Show.Free()));
     assertEquals(List.of(), system.names(Points.TYPE, "", 10));
     assertEquals(List.of(), system.names(Show.TYPE, "", 10));
@@ -79,7 +79,7 @@ public final class TicketsStory {
     var purchase = purchases.on(system, "hamlet/9").start(new Purchase("hamlet", "9"));
     story.passMinutes(1);
     assertEquals(Phase.DONE, purchase.status().phase());
-    assertEquals(10, system.actor(Points.TYPE, "ada").ask(new Points(0)));
+    assertEquals(10, system.actor(Points.TYPE, "ada").ask(new Points.Add(0)));
     assertEquals("1,2,3,9", sold(reports));
   }
 

@@ -131,7 +131,7 @@ final class ProgramStories {
   static void tenants(Story story) throws Exception {
     ActorType<Object> wallets = field(construct("TenantGroups"), "wallets");
     TestSystem system = story.start(wallets);
-    var deposit = (Request<Object, Long>) construct("TenantGroups$Deposit", 100L);
+    var deposit = (Request<Object, Long>) construct("TenantGroups$Wallet$Deposit", 100L);
     if (story.deploy == 3) {
       assertTrue(system.erase(wallets, "acme/ada"));
     }
