@@ -13,11 +13,11 @@ import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.ErrorResponseException;
 
 /// Finds the HTTP status of an exception that has lost its class on another node or in the store.
 ///
-/// For example, an actor has failed a payment with a `ResponseStatusException`. Its stand-in has the text
+/// For example, a node of release 14 has failed a payment with a `ResponseStatusException`. Its text is
 /// `org.springframework.web.server.ResponseStatusException: 409 CONFLICT "no funds"`, so the response
 /// has the status 409. The name in that text selects only a class file, and loads no class.
 final class StandInStatus {
@@ -37,7 +37,7 @@ final class StandInStatus {
   }
 
   private static boolean hasOwnStatus(Throwable thrown) {
-    return thrown instanceof ResponseStatusException
+    return thrown instanceof ErrorResponseException
         || AnnotatedElementUtils.hasAnnotation(thrown.getClass(), ResponseStatus.class);
   }
 
@@ -60,7 +60,7 @@ final class StandInStatus {
     Optional<HttpStatusCode> declared = Optional.empty();
     try {
       for (String name = exception.group(1); name != null; ) {
-        if (name.equals(ResponseStatusException.class.getName()) && exception.group(2) != null) {
+        if (name.equals(ErrorResponseException.class.getName()) && exception.group(2) != null) {
           return Optional.of(HttpStatusCode.valueOf(Integer.parseInt(exception.group(2))));
         } else if (name.startsWith("java.")) {
           break;

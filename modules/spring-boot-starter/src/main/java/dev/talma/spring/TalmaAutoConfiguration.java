@@ -14,6 +14,7 @@ import org.springframework.context.annotation.Import;
 @Import({
   SystemConfiguration.class,
   JacksonConfiguration.class,
+  WebExceptionsConfiguration.class,
   StoreConfiguration.class,
   TransactionConfiguration.class,
   ObservationConfiguration.class,

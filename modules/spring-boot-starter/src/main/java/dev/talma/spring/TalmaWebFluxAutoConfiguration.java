@@ -1,6 +1,8 @@
 package dev.talma.spring;
 
 import dev.talma.RequestFailedException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -30,6 +32,11 @@ public final class TalmaWebFluxAutoConfiguration {
               ? shown.getCause()
               : shown);
     };
+  }
+
+  @Bean(autowireCandidate = false)
+  ReactiveRejections talmaRejections(ObjectProvider<RequestMappingHandlerAdapter> adapters) {
+    return new ReactiveRejections(adapters);
   }
 
   @Bean

@@ -82,7 +82,8 @@ class ReusedIdTest {
   void repeatedFailureKeepsItsStatus() {
     assertStatus(409, repeated(new NoFunds()));
     assertStatus(409, repeated(new IllegalStateException("404 cents", new NoFunds())));
-    assertStatus(402, repeated(new ResponseStatusException(HttpStatus.PAYMENT_REQUIRED, "no")));
+    // A subclass outside of the application gets a stand-in, also after the starter has run.
+    assertStatus(402, repeated(new ResponseStatusException(HttpStatus.PAYMENT_REQUIRED, "no") {}));
     RuntimeException plain = repeated(new IllegalStateException("404 cents"));
     assertThat(FailedAsks.withStatus(plain)).isSameAs(plain);
   }

@@ -3,6 +3,15 @@ package dev.talma.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorType;
+import dev.talma.Rejection;
+import dev.talma.RequestFailedException;
+import java.util.List;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import reactor.core.publisher.Mono;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -51,9 +60,79 @@ class WebFluxTest {
     }
   }
 
+  @Rejection
+  static final class Unplugged extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @RestControllerAdvice
+  static class Advice {
+    @ExceptionHandler
+    ResponseEntity<String> unplugged(Unplugged rejection) {
+      return ResponseEntity.status(409).build();
+    }
+
+    @ExceptionHandler
+    ResponseEntity<String> other(Exception failure) {
+      return ResponseEntity.status(500).body(failure.getClass().getSimpleName());
+    }
+  }
+
+  @RestControllerAdvice
+  static class AdviceForAsks {
+    @ExceptionHandler
+    ResponseEntity<String> failed(RequestFailedException failure) {
+      return ResponseEntity.status(400).build();
+    }
+  }
+
+  @RestController
+  record Plugs(ActorRefs<Device> devices) {
+    @GetMapping("/unplugged")
+    CompletableFuture<Integer> future() {
+      return devices.get("door").askAsync(new Device.Fail(new Unplugged()));
+    }
+
+    @GetMapping("/unplugged/mono")
+    Mono<Integer> mono() {
+      return Mono.fromFuture(this::future).map(it -> it + 1);
+    }
+  }
+
   @Test
-  void responsesFollowAsksAndStreamsEndWithApplication() {
-    new ReactiveWebApplicationContextRunner()
+  void rejectionReachesItsHandlerBesideAHandlerForAllExceptions() {
+    application()
+        .withBean(Plugs.class)
+        .withBean(Advice.class)
+        .withBean(
+            RouterFunction.class,
+            () ->
+                RouterFunctions.route()
+                    .GET("/routed", _ -> Mono.error(new RequestFailedException("no", new Unplugged())))
+                    .build())
+        .run(context -> {
+          WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
+          for (String path : List.of("/unplugged", "/unplugged/mono", "/routed")) {
+            client.get().uri(path).exchange().expectStatus().isEqualTo(409);
+          }
+          client.get().uri("/on").exchange().expectBody(Integer.class).isEqualTo(1);
+          client.get().uri("/unknown").exchange().expectBody(String.class).isEqualTo("RequestFailedException");
+        });
+  }
+
+  @Test
+  void rejectionWithoutAHandlerStillReachesTheHandlerForFailedAsks() {
+    application()
+        .withBean(Plugs.class)
+        .withBean(AdviceForAsks.class)
+        .run(context -> {
+          WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
+          client.get().uri("/unplugged").exchange().expectStatus().isBadRequest();
+        });
+  }
+
+  private static ReactiveWebApplicationContextRunner application() {
+    return new ReactiveWebApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
                 TalmaAutoConfiguration.class,
@@ -63,7 +142,12 @@ class WebFluxTest {
                 WebFluxAutoConfiguration.class))
         .withPropertyValues("talma.cluster.enabled=false")
         .withBean("device", ActorType.class, Device::type)
-        .withBean(Home.class)
+        .withBean(Home.class);
+  }
+
+  @Test
+  void responsesFollowAsksAndStreamsEndWithApplication() {
+    application()
         .run(context -> {
           WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
           client.get().uri("/on").exchange().expectBody(Integer.class).isEqualTo(1);
