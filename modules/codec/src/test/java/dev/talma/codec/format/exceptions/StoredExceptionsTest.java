@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.talma.codec.RemoteCause;
 import dev.talma.durable.RepeatedFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,6 +32,9 @@ class StoredExceptionsTest {
             "org.shop.Plain", "java.lang.Object",
             "org.shop.Fatal", "java.lang.Error",
             "org.shop.errors.NoOrder", "java.lang.IllegalStateException",
+            "org.shop.Line", "java.lang.Record",
+            "org.shop.errors.Code", "java.lang.Enum",
+            "org.other.Code", "java.lang.Enum",
             "org.shopping.Foreign", "java.lang.RuntimeException",
             "org.other.Foreign", "java.lang.RuntimeException");
 
@@ -78,6 +82,7 @@ class StoredExceptionsTest {
         "org.shop.Plain",
         "org.shop.Fatal",
         "org.shop.Missing",
+        "org.shop.errors.Code",
         "org.shopping.Foreign",
         "org.other.Foreign",
         "org.shop../other.Foreign",
@@ -91,6 +96,51 @@ class StoredExceptionsTest {
     Application loader = application();
     assertInstanceOf(RepeatedFailure.class, StoredExceptions.readAnswer(name + ": no"));
     assertEquals(List.of(), loader.loaded);
+  }
+
+  @SuppressWarnings("serial") // it is never serialized
+  static final class NotFound extends RuntimeException {
+    final Object id = Long.valueOf(7);
+  }
+
+  /// {@return a stored exception, in which another name has replaced that of the class of a value}
+  private static Throwable readWithValueOf(String name) {
+    KnownExceptions.addOfLibrary(NotFound.class);
+    return StoredExceptions.read(
+        StoredExceptions.write(new NotFound()).replace("java.lang.Long", name));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "org.shop.Plain",
+        "org.shop.Plain[]",
+        "org.shop.Line",
+        "org.shop.Missing",
+        "org.shop.errors.NoOrder",
+        "org.other.Code",
+        "org.other.Code[][]",
+        "org.shop../other.Code",
+        "java.lang.Class",
+        "java.lang.Object",
+        "java.util.concurrent.TimeUnit",
+        "[]",
+        ""
+      })
+  @Tag("C-68")
+  void foreignNameInAFieldLoadsNoClass(String name) throws ClassNotFoundException {
+    Application loader = application();
+    assertInstanceOf(NotFound.class, readWithValueOf("java.lang.Long"));
+    assertInstanceOf(RemoteCause.class, readWithValueOf(name));
+    assertEquals(List.of(), loader.loaded);
+  }
+
+  @Test
+  @Tag("C-68")
+  void enumInTheBasePackageOfAProtocolIsLoaded() throws ClassNotFoundException {
+    Application loader = application();
+    Throwable _ = readWithValueOf("org.shop.errors.Code");
+    assertEquals("org.shop.errors.Code", loader.loaded.getFirst());
   }
 
   @Test

@@ -1,0 +1,242 @@
+package com.depot;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.talma.codec.Converters;
+import dev.talma.codec.format.types.JacksonSwitch;
+import dev.talma.codec.RemoteCause;
+import dev.talma.codec.Stored;
+import dev.talma.codec.format.exceptions.StoredExceptions;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
+import dev.talma.codec.format.wire.SerializableTypeRegistry.Root;
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import lombok.Getter;
+import lombok.RequiredArgsConstructor;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Which values in the fields of an exception come back. The package is that of an application.
+@Tag("C-68")
+@SuppressWarnings("serial") // no exception of this test is serialized
+class ExceptionValuesTest {
+  interface ErrorCode {}
+
+  enum OrderError implements ErrorCode {
+    NOT_FOUND,
+    GONE {}
+  }
+
+  record Line(String item, long cents) {}
+
+  record Card(@JsonIgnore String number) {}
+
+  record Order(List<Line> lines, Card card) {}
+
+  record Undeclared(int number) {}
+
+  record Sku(String code) {}
+
+  @Getter
+  @RequiredArgsConstructor
+  static final class Holds extends RuntimeException {
+    private final Object value;
+  }
+
+  @Getter
+  static final class Business extends RuntimeException {
+    private final ErrorCode code = OrderError.GONE;
+    private final ErrorCode[] others = {OrderError.NOT_FOUND};
+    private final Serializable id = Long.valueOf(7);
+    private final Map<Sku, Object> stock = Map.of(new Sku("tea"), 2L);
+    private final HashMap<String, String> notes = new HashMap<>(Map.of("a", "b"));
+  }
+
+  @Getter
+  static final class Declined extends RuntimeException {
+    @JsonIgnore private final String card = String.valueOf(4711);
+    @JsonIgnore private final int pin = Integer.parseInt("4711");
+    @JsonIgnore private final Thread thread = Thread.currentThread();
+    @JsonIgnore @Stored private final String bank = String.valueOf(12);
+
+    @Getter(onMethod_ = @JsonIgnore)
+    private final Object token = Long.valueOf(4711);
+  }
+
+  @BeforeAll
+  static void declare() {
+    var _ =
+        SerializableTypeRegistry.ofRoots(
+            List.of(new Root(Order.class, "a state")));
+  }
+
+  private static Throwable copy(Throwable thrown) {
+    return StoredExceptions.read(StoredExceptions.write(thrown));
+  }
+
+  private static Object copyOfValue(Object value) {
+    return assertInstanceOf(Holds.class, copy(new Holds(value))).getValue();
+  }
+
+  static Stream<Holds> exactValues() {
+    return Stream.of(
+            7L,
+            7,
+            (short) 7,
+            7.5f,
+            Double.NaN,
+            '7',
+            "",
+            new BigDecimal("7.50"),
+            new UUID(1, 2),
+            LocalDate.EPOCH,
+            ZoneId.of("Europe/Berlin"),
+            OrderError.NOT_FOUND,
+            OrderError.GONE,
+            new Line("tea", 7),
+            Optional.of(7L),
+            Optional.empty(),
+            new byte[] {7},
+            new long[][] {{7}},
+            new String[] {"a", null},
+            new Object[] {7L, null, new Object[] {OrderError.GONE}},
+            new ArrayList<>(List.of(7L, 7)),
+            new HashSet<>(Set.of("a", "b")),
+            new TreeSet<>(Set.of(7L)),
+            EnumSet.of(OrderError.GONE),
+            new HashMap<>(Collections.singletonMap(7L, null)),
+            new LinkedHashMap<>(Map.of("a", List.of(7L))),
+            new TreeMap<>(Map.of("a", 7L)),
+            new EnumMap<>(Map.of(OrderError.GONE, 7L)))
+        .map(Holds::new);
+  }
+
+  @ParameterizedTest
+  @MethodSource("exactValues")
+  void valueComesBackWithItsClass(Holds thrown) {
+    Object copy = copyOfValue(thrown.getValue());
+    assertArrayEquals(new Object[] {thrown.getValue()}, new Object[] {copy});
+    assertEquals(thrown.getValue().getClass(), copy.getClass());
+  }
+
+  @Test
+  void collectionKeepsItsOrder() {
+    Map<String, Long> sparse = HashMap.newHashMap(1_000);
+    Stream.of("tea", "milk", "sugar", "lemon").forEach(it -> sparse.put(it, 7L));
+    for (Object each : List.of(sparse, sparse.keySet(), Map.copyOf(sparse), List.of(7L, 8))) {
+      assertEquals(each, copyOfValue(each));
+      assertEquals(each.toString(), copyOfValue(each).toString());
+    }
+  }
+
+  static Stream<Holds> otherValues() {
+    Object[] cycle = new Object[1];
+    cycle[0] = cycle;
+    Object shared = 7L;
+    for (int i = 0; i < 30; i++) {
+      shared = List.of(shared, shared);
+    }
+    return Stream.of(
+            new Object(),
+            new Undeclared(7),
+            new Card("4711"),
+            TimeUnit.DAYS,
+            String.class,
+            new IllegalStateException(),
+            new TreeSet<String>(Comparator.reverseOrder()),
+            Collections.unmodifiableSortedSet(new TreeSet<String>()),
+            new IdentityHashMap<>(),
+            Map.of("a", List.of(Thread.currentThread())),
+            cycle,
+            shared)
+        .map(Holds::new);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherValues")
+  void valueThatWouldChangeGivesAStandIn(Holds thrown) {
+    assertInstanceOf(RemoteCause.class, copy(thrown));
+    assertFalse(StoredExceptions.write(thrown).contains("4711"));
+  }
+
+  @Test
+  void fieldsWithInterfacesKeepTheirValues() {
+    var original = new Business();
+    var copy = assertInstanceOf(Business.class, copy(original));
+    assertSame(OrderError.GONE, copy.getCode());
+    assertArrayEquals(original.getOthers(), copy.getOthers());
+    assertEquals(7L, copy.getId());
+    assertEquals(original.getStock(), copy.getStock());
+    assertEquals(original.getNotes(), copy.getNotes());
+  }
+
+  /// Jackson accepts both declared types.
+  @Getter
+  @RequiredArgsConstructor
+  static final class Detailed extends RuntimeException {
+    private final Object id;
+    private final Map<String, Object> details;
+  }
+
+  @Test
+  void jacksonChangesNoClass() {
+    Converters.useJackson();
+    try {
+      for (Object id : List.of(7L, "7", OrderError.GONE, new Line("tea", 7), Set.of(7), 0.5f)) {
+        var copy = assertInstanceOf(Detailed.class, copy(new Detailed(id, Map.of("id", id))));
+        assertEquals(id, copy.getId());
+        assertEquals(Map.of("id", id), copy.getDetails());
+      }
+      var changed = new Detailed("7", Map.of("id", new Undeclared(7)));
+      assertInstanceOf(RemoteCause.class, copy(changed));
+    } finally {
+      JacksonSwitch.turnOff();
+    }
+  }
+
+  @Test
+  void removedConstantGivesAStandIn() {
+    String stored = StoredExceptions.write(new Business()).replace("GONE", "REMOVED");
+    assertInstanceOf(RemoteCause.class, StoredExceptions.read(stored));
+  }
+
+  @Test
+  void ignoredFieldIsNotStored() {
+    assertFalse(StoredExceptions.write(new Declined()).contains("4711"));
+    var copy = assertInstanceOf(Declined.class, copy(new Declined()));
+    assertNull(copy.getCard());
+    assertNull(copy.getThread());
+    assertNull(copy.getToken());
+    assertEquals(0, copy.getPin());
+    assertEquals("12", copy.getBank());
+  }
+}
