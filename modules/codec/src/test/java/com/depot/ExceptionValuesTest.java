@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.talma.codec.Converters;
-import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.codec.RemoteCause;
 import dev.talma.codec.Stored;
 import dev.talma.codec.format.exceptions.StoredExceptions;
+import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.codec.format.wire.SerializableTypeRegistry.Root;
 import java.io.Serializable;
@@ -94,9 +94,7 @@ class ExceptionValuesTest {
 
   @BeforeAll
   static void declare() {
-    var _ =
-        SerializableTypeRegistry.ofRoots(
-            List.of(new Root(Order.class, "a state")));
+    var _ = SerializableTypeRegistry.ofRoots(List.of(new Root(Order.class, "a state")));
   }
 
   private static Throwable copy(Throwable thrown) {

@@ -72,7 +72,9 @@ final class ReactiveRejections implements HandlerAdapter, DispatchExceptionHandl
       DispatchExceptionHandler handlers, ServerWebExchange exchange, Throwable failure) {
     return FailedAsks.rejectionIn(failure)
         .map(rejection ->
-            handlers.handleError(exchange, rejection).onErrorMap(it -> it == rejection, _ -> failure))
+            handlers
+                .handleError(exchange, rejection)
+                .onErrorMap(it -> it == rejection, _ -> failure))
         .orElseGet(() -> Mono.error(failure));
   }
 }

@@ -44,7 +44,8 @@ class WebExceptionsConfiguration {
 
     /// The number alone would not do, because two constants have the number 422.
     private static List<@Nullable Object> ofStatus(HttpStatusCode status) {
-      return Arrays.asList(status instanceof HttpStatus constant ? constant.name() : status.value());
+      return Arrays.asList(
+          status instanceof HttpStatus constant ? constant.name() : status.value());
     }
 
     private static HttpStatusCode toStatus(List<@Nullable Object> parts) {
@@ -88,7 +89,7 @@ class WebExceptionsConfiguration {
       }
       problem.setDetail((String) parts.get(3));
       problem.setInstance((URI) parts.get(4));
-      problem.setProperties((Map<String, @Nullable Object>) parts.get(5));
+      problem.setProperties((Map<String, Object>) parts.get(5));
       return problem;
     }
 

@@ -5,14 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.talma.ActorType;
 import dev.talma.Rejection;
 import dev.talma.RequestFailedException;
-import java.util.List;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.ExceptionHandler;
-import org.springframework.web.bind.annotation.RestControllerAdvice;
-import org.springframework.web.reactive.function.server.RouterFunction;
-import org.springframework.web.reactive.function.server.RouterFunctions;
-import reactor.core.publisher.Mono;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -22,11 +16,17 @@ import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.test.web.reactive.server.WebTestClient;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 class WebFluxTest {
 
@@ -108,7 +108,9 @@ class WebFluxTest {
             RouterFunction.class,
             () ->
                 RouterFunctions.route()
-                    .GET("/routed", _ -> Mono.error(new RequestFailedException("no", new Unplugged())))
+                    .GET(
+                        "/routed",
+                        _ -> Mono.error(new RequestFailedException("no", new Unplugged())))
                     .build())
         .run(context -> {
           WebTestClient client = WebTestClient.bindToApplicationContext(context).build();
@@ -116,7 +118,12 @@ class WebFluxTest {
             client.get().uri(path).exchange().expectStatus().isEqualTo(409);
           }
           client.get().uri("/on").exchange().expectBody(Integer.class).isEqualTo(1);
-          client.get().uri("/unknown").exchange().expectBody(String.class).isEqualTo("RequestFailedException");
+          client
+              .get()
+              .uri("/unknown")
+              .exchange()
+              .expectBody(String.class)
+              .isEqualTo("RequestFailedException");
         });
   }
 
