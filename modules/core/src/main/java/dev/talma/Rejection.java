@@ -22,6 +22,7 @@ import java.lang.annotation.Target;
 /// }
 ///
 /// The asker gets a [RequestFailedException] with this exception as its cause, on each node.
+/// [ActorRef#call(Request)] throws the exception itself.
 ///
 /// A durable actor also takes back the timers that the message has set. They stay if the message came from
 /// a timer or from background work, or if the timer repeats it, so that a poll continues.
@@ -32,7 +33,7 @@ import java.lang.annotation.Target;
 /// [Context#fail(Request, Throwable)] there.
 ///
 /// The exception is still a crash if it is thrown outside of a message, after a reply has been sent,
-/// after a forward, or as the cause of another exception.
+/// after a forward, as the cause of another exception, or if it has come out of a `call` of this message.
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

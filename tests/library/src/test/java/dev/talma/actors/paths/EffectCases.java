@@ -52,6 +52,11 @@ final class EffectCases {
         heardByPeer("askOnce", actor -> actor.durablePeer().askOnce("1", ask("hi"))),
         heardByPeer(
             "askOnce with a timeout", actor -> actor.durablePeer().askOnce("1", ask("hi"), SOON)),
+        heardByPeer("call", actor -> actor.peer().call(ask("hi"))),
+        heardByPeer("call with a timeout", actor -> actor.peer().call(ask("hi"), SOON)),
+        heardByPeer("callOnce", actor -> actor.durablePeer().callOnce("1", ask("hi"))),
+        heardByPeer(
+            "callOnce with a timeout", actor -> actor.durablePeer().callOnce("1", ask("hi"), SOON)),
         new EffectPair("ctx.ask", actor -> actor.ctx.ask(actor.peer(), ask("hi"), _ -> tell("got")))
             .shownBy(ClientScript::read, "[got] peer:hi", "[]")
             .lostAfterThrow(ROLLBACK),

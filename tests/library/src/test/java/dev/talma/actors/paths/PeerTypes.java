@@ -52,7 +52,7 @@ final class PeerTypes {
     return cells.apply(ctx.self().name());
   }
 
-  /// Replies "yes" to each request, except that it fails the request "no".
+  /// Replies "yes" to each request, except that it fails the request "no", and rejects "decline".
   private void handle(Word message, Context<Word> ctx) {
     switch (message.text()) {
       case "stop" -> ctx.stopNow();
@@ -66,6 +66,8 @@ final class PeerTypes {
     if (message instanceof Word.Ask ask) {
       if (ask.text().equals("no")) {
         ctx.fail(ask, new PathCase.No());
+      } else if (ask.text().equals("decline")) {
+        throw new RejectionCases.Declined(7);
       } else {
         ctx.reply(ask, Bag.of("yes"));
       }

@@ -11,6 +11,7 @@ import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Context;
 import dev.talma.ExitReason;
+import dev.talma.Rejection;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
@@ -55,6 +56,7 @@ class KeptCallsTest extends WorkflowTestBase {
 
   record Debit(int cents) implements Request<Debit, Integer> {}
 
+  @Rejection
   static final class NoFunds extends RuntimeException {
     private static final long serialVersionUID = 1L;
     final int missing;
@@ -179,6 +181,28 @@ class KeptCallsTest extends WorkflowTestBase {
       }
     });
     assertEquals("lacks 7", replay());
+    assertEquals(List.of("debit 999"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void replayOfACallOnceThrowsTheRejectionItself() {
+    startWith(flow -> {
+      try {
+        return wallet(flow).callOnce("all", new Debit(TOO_MUCH));
+      } catch (NoFunds noFunds) {
+        return "lacks " + noFunds.missing;
+      }
+    });
+    assertEquals("lacks 7", replay());
+    assertEquals(List.of("debit 999"), effects);
+  }
+
+  @Test
+  @Tag("WF-51")
+  void rejectionOfACallOnceThatEscapesIsTheFailureOfAnAskOnce() {
+    startWith(flow -> wallet(flow).callOnce("all", new Debit(TOO_MUCH)));
+    await(Phase.STUCK, "RequestFailedException");
     assertEquals(List.of("debit 999"), effects);
   }
 

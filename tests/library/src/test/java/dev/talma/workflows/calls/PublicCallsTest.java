@@ -44,7 +44,7 @@ class PublicCallsTest {
   private static final Set<String> KEPT =
       names(
           """
-          ActorRef askOnce
+          ActorRef askOnce callOnce
           Limit applyTo
           WorkflowHandle abandon cancel deliver fork retry skipUndo start startOver
           """);

@@ -1,6 +1,7 @@
 package dev.talma.workflows.steps;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
@@ -96,6 +97,31 @@ class RejectedStepTest {
     assertEquals(NoFunds.class.getName(), run(key -> pay("ann", "order-" + key)));
     assertEquals(2, attempts.get());
     assertEquals(List.of("pay"), undone);
+  }
+
+  @Test
+  @Tag("DU-67")
+  void rejectionOfACallOnceHasTheEffectOfThatOfAnAskOnce() {
+    assertEquals(
+        NoFunds.class.getName(),
+        run(key -> system.actor(WALLETS, "ann").callOnce("order-" + key, new Pay())));
+    assertEquals(2, attempts.get());
+    assertEquals(List.of("pay"), undone);
+  }
+
+  @Test
+  @Tag("DU-67")
+  void rejectionOfACallIsRetriedEvenIfLaterCallsWereRejected() {
+    assertEquals(
+        "paid",
+        run(_ -> {
+          if (attempts.get() < 4) {
+            var first =
+                assertThrows(NoFunds.class, () -> system.actor(WALLETS, "ann").call(new Pay()));
+            assertThrows(NoFunds.class, () -> system.actor(WALLETS, "bob").call(new Pay()));
+            throw first;
+          }
+        }));
   }
 
   @Test

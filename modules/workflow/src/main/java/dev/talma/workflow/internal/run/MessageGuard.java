@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.plumbing.OutputGuard;
+import dev.talma.plumbing.RejectedCalls;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
@@ -50,7 +51,7 @@ final class MessageGuard extends OutputGuard {
 
   /// Runs the function, and checks each call of its thread.
   <T> T around(WrapperInvoker.Code<T> function) throws Throwable {
-    T result = OutputGuard.<T, Throwable>with(this, function::run);
+    T result = OutputGuard.<T, Throwable>with(this, () -> RejectedCalls.around(function::run));
     calls.kept.confirmFailure();
     return result;
   }

@@ -1,0 +1,135 @@
+package dev.talma.actors.asks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.Done;
+import dev.talma.Handler;
+import dev.talma.Rejection;
+import dev.talma.Request;
+import dev.talma.RequestFailedException;
+import dev.talma.Supervision;
+import dev.talma.TargetStoppedException;
+import dev.talma.testkit.TestSystem;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// `call` throws a rejection as itself. The test of paths has it in each style, and on other nodes.
+@Tag("A-8")
+class CallTest {
+  @Rejection
+  static final class Frozen extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @Rejection
+  static final class Checked extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  record Pay(boolean calls) implements Request<Pay, Done> {}
+
+  private final TestSystem system = TestSystem.create("bank", test -> test.toleratingCrashes());
+  private final Frozen constant = new Frozen();
+
+  @AfterEach
+  void close() {
+    system.close();
+  }
+
+  private ActorRef<Pay> spawn(Handler<Pay> handler) {
+    return system.spawn(Actor.handler(() -> handler).supervised(Supervision.resume()));
+  }
+
+  private ActorRef<Pay> throwing(Exception thrown) {
+    return spawn((_, _) -> {
+      throw thrown;
+    });
+  }
+
+  private static void freeze() {
+    throw new Frozen();
+  }
+
+  private static List<String> methodsOf(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace()).map(StackTraceElement::getMethodName).toList();
+  }
+
+  @Test
+  void stackTraceShowsTheActorAndThenTheCaller() {
+    ActorRef<Pay> wallet = spawn((_, _) -> freeze());
+    List<String> methods = methodsOf(assertThrows(Frozen.class, () -> wallet.call(new Pay(false))));
+    assertEquals("freeze", methods.getFirst());
+    assertTrue(methods.contains("stackTraceShowsTheActorAndThenTheCaller"), methods::toString);
+  }
+
+  @Test
+  void stackTraceOfAConstantDoesNotGrow() {
+    ActorRef<Pay> wallet = throwing(constant);
+    List<Integer> depths =
+        Stream.of(1, 2, 3)
+            .map(_ -> assertThrows(Frozen.class, () -> wallet.call(new Pay(false))))
+            .map(thrown -> thrown.getStackTrace().length)
+            .distinct()
+            .toList();
+    assertEquals(1, depths.size(), depths::toString);
+  }
+
+  @Test
+  void otherFailuresAreThoseOfAnAsk() {
+    for (ActorRef<Pay> wallet :
+        List.of(
+            throwing(new Checked()),
+            spawn((pay, ctx) -> ctx.fail(pay, new IllegalArgumentException())))) {
+      assertThrows(RequestFailedException.class, () -> wallet.call(new Pay(false)));
+    }
+    ActorRef<Pay> broken = throwing(new IllegalArgumentException());
+    assertThrows(TargetStoppedException.class, () -> broken.call(new Pay(false)));
+  }
+
+  @Test
+  void firstOfManyRejectionsCrashesTheActorThatLetsItPass() {
+    ActorRef<Pay> wallet = spawn((_, _) -> freeze());
+    ActorRef<Pay> teller =
+        spawn((pay, _) -> {
+          Frozen first = assertThrows(Frozen.class, () -> wallet.call(pay));
+          for (int i = 0; i < 200; i++) {
+            assertThrows(Frozen.class, () -> wallet.call(pay));
+          }
+          throw first;
+        });
+    var crash = assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+    assertInstanceOf(
+        Frozen.class, assertInstanceOf(RequestFailedException.class, crash.getCause()).getCause());
+  }
+
+  @Test
+  void constantIsTheActorsOwnRejectionInALaterMessage() {
+    ActorRef<Pay> wallet = throwing(constant);
+    ActorRef<Pay> teller =
+        spawn((pay, _) -> {
+          if (pay.calls) {
+            wallet.call(pay);
+          }
+          throw constant;
+        });
+    assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+    assertSame(constant, assertThrows(Frozen.class, () -> teller.call(new Pay(false))));
+  }
+
+  @Test
+  void actorMayPassTheRejectionOnWithFail() {
+    ActorRef<Pay> wallet = throwing(constant);
+    ActorRef<Pay> teller =
+        spawn((pay, ctx) -> ctx.fail(pay, assertThrows(Frozen.class, () -> wallet.call(pay))));
+    assertSame(constant, assertThrows(Frozen.class, () -> teller.call(new Pay(true))));
+  }
+}
