@@ -41,6 +41,7 @@ class TransientReplyTest {
     transient Account partner;
     transient Map<String, Account> index;
     transient Limit limit;
+    transient Link history;
     final transient Map<String, Integer> cache = new ConcurrentHashMap<>();
 
     @JsonCreator
@@ -63,6 +64,8 @@ class TransientReplyTest {
       return name.hashCode();
     }
   }
+
+  record Link(Link before) {}
 
   record Limit(int cents, List<String> shops) {}
 
@@ -128,6 +131,16 @@ class TransientReplyTest {
     assertEquals(7, all.size());
     all.forEach(it -> assertEquals(it.name.equals("ada"), it.isBlocked, it.name));
     all.forEach(it -> assertNotSame(ada, it));
+  }
+
+  @Test
+  @Tag("DU-65")
+  void chainThatIsTooLongForACopyDoesNotFailTheAsk() {
+    for (int i = 0; i < 100_000; i++) {
+      bob.history = new Link(bob.history);
+    }
+
+    assertTrue(bank.ask(new Show()).list.getFirst().isBlocked);
   }
 
   @Test

@@ -25,15 +25,19 @@ class ChangedRowTest {
 
   record Archive(List<Customer> customers) {}
 
+  record Gift(List<String> vouchersLeft, Customer to) {}
+
   enum Call implements Request<Call, Integer> {
     JOIN,
     READ,
     SHIP,
+    GIVE,
     ARCHIVE
   }
 
   private static final Rows<Customer> CUSTOMERS = Rows.of("customers", Customer.class);
   private static final Rows<Parcel> PARCELS = Rows.of("parcels", Parcel.class);
+  private static final Rows<Gift> GIFTS = Rows.of("gifts", Gift.class);
   private static final Rows<Archive> ARCHIVES = Rows.of("archives", Archive.class);
 
   private final ActorType<Call> shops =
@@ -41,6 +45,7 @@ class ChangedRowTest {
           .durable()
           .withRows(CUSTOMERS)
           .withRows(PARCELS)
+          .withRows(GIFTS)
           .withRows(ARCHIVES);
   private final TestSystem system =
       TestSystem.create(
@@ -59,6 +64,9 @@ class ChangedRowTest {
       ada.vouchers().remove("welcome");
       ctx.rows(PARCELS).put("1", new Parcel(ada.vouchers()));
       ctx.rows(CUSTOMERS).put("bob", new Customer("Bob", List.of()));
+    } else if (call == Call.GIVE) {
+      ada.vouchers().remove("welcome");
+      ctx.rows(GIFTS).put("1", new Gift(ada.vouchers(), new Customer("Bob", List.of())));
     } else if (call == Call.ARCHIVE) {
       ada.vouchers().remove("welcome");
       ctx.rows(ARCHIVES).put("1", new Archive(List.of(ada)));
@@ -80,6 +88,12 @@ class ChangedRowTest {
   @Test
   void messageThatPutsOnlyTheChangedListFails() {
     String why = assertThrows(AskException.class, () -> shop.ask(Call.SHIP)).getMessage();
+    assertTrue(why.contains("has not put it again"), why);
+  }
+
+  @Test
+  void anotherRecordOfTheSameClassDoesNotExcuseTheChange() {
+    String why = assertThrows(AskException.class, () -> shop.ask(Call.GIVE)).getMessage();
     assertTrue(why.contains("has not put it again"), why);
   }
 

@@ -50,6 +50,15 @@ public final class TransientFields {
         }
       };
 
+  /// Whether [#FIELDS] has all components of a record class.
+  private static final ClassValue<Boolean> IS_READABLE =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return FIELDS.get(type).size() == type.getRecordComponents().length;
+        }
+      };
+
   /// Stands for a value that cannot be copied completely.
   private static final Object NO_COPY = new Object();
 
@@ -101,7 +110,12 @@ public final class TransientFields {
   private void complete(Incomplete object) throws IllegalAccessException {
     List<Missing> copied = new ArrayList<>();
     for (Missing each : object.fields) {
-      Object value = copyOf(each.value);
+      Object value;
+      try {
+        value = copyOf(each.value);
+      } catch (StackOverflowError _) {
+        value = NO_COPY; // a long chain of records
+      }
       if (value == NO_COPY || (value != each.value && !each.field.getType().isInstance(value))) {
         return;
       }
@@ -179,7 +193,7 @@ public final class TransientFields {
         for (Field each : FIELDS.get(value.getClass())) {
           parts.add(each.get(value));
         }
-        yield parts.size() == value.getClass().getRecordComponents().length && areShared(parts);
+        yield IS_READABLE.get(value.getClass()) && areShared(parts);
       }
       case Optional<?> held -> areShared(held.stream().toList());
       case Collection<?> all -> Values.isFixed(all) && areShared(all);
