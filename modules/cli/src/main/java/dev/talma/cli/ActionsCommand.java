@@ -4,6 +4,7 @@ import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
+import dev.talma.workflow.inspect.CancelOutcome;
 import dev.talma.workflow.inspect.Inspection;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +70,10 @@ final class ActionsCommand {
   }
 
   private static List<ActionLog.Entry> last(StoreAdmin store, Optional<ActorId> actor, int limit) {
-    return store.actions().map(it -> it.last(actor, limit)).orElse(List.of());
+    return store
+        .actions()
+        .map(it -> CancelOutcome.applyTo(it.last(actor, limit), store))
+        .orElse(List.of());
   }
 
   private static ResultFields.Blocks blocks(List<ActionLog.Entry> newestFirst) {

@@ -105,6 +105,18 @@ public interface StoreAdmin extends AutoCloseable {
         .toList();
   }
 
+  /// {@return the parked work that an actor owns or has to handle, in the order of parking} By default,
+  /// this method reads all parked work.
+  ///
+  /// @param actor the actor
+  /// @param limit the greatest number of items
+  default List<StoredFailure> parkedAt(ActorId actor, int limit) {
+    return parkedAfter("", Integer.MAX_VALUE).stream()
+        .filter(it -> it.owner().equals(actor) || it.receiver().equals(actor))
+        .limit(limit)
+        .toList();
+  }
+
   /// {@return the parked work with an id; empty if there is none}
   ///
   /// @param id the id

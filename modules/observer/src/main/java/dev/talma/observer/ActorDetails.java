@@ -40,7 +40,8 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
           found.stored(),
           found.actions(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          found.parked());
     }
     Row row = ActorTree.row(actor);
     Optional<Handled> handled = actor.work();
@@ -65,7 +66,8 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
         found.stored(),
         found.actions(),
         Optional.of(sizes),
-        Optional.of(control.effects(actor, handled, isReceiving)));
+        Optional.of(control.effects(actor, handled, isReceiving)),
+        found.parked());
   }
 
   private static Ask ask(ActorInspection.Ask ask) {

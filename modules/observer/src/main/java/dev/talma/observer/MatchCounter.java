@@ -23,7 +23,7 @@ final class MatchCounter {
     WorkflowFilter.Page page = ask.filter().page(store, ask.after(), size);
     List<StoreAdmin.Row> counted = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
-    for (StoreAdmin.Row row : remedy.select(store, page.rows())) {
+    for (StoreAdmin.Row row : remedy.withoutRejecting(store, remedy.select(store, page.rows()))) {
       if (remedy.needsConfirmation(store, row.actor())) {
         leftOut.add(row.actor().toString());
       } else {

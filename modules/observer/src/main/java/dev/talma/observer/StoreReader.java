@@ -2,6 +2,7 @@ package dev.talma.observer;
 
 import dev.talma.ActorSystem;
 import dev.talma.admin.JobMarks;
+import dev.talma.admin.JobType;
 import dev.talma.admin.StoredJob;
 import dev.talma.admin.StoredSchedule;
 import dev.talma.codec.Removed;
@@ -19,6 +20,7 @@ import dev.talma.observer.Reply.Stored;
 import dev.talma.observer.stored.StoredMaps;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
+import dev.talma.workflow.inspect.CancelOutcome;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.NewestFirst;
 import dev.talma.workflow.inspect.ParkedSignal;
@@ -52,7 +54,6 @@ record StoreReader(ActorSystem system) {
   private static final int ACTIONS = 50;
   private static final Duration FOR_DETAILS = Duration.ofSeconds(2);
   private static final int SHORT = 300;
-  private static final int LONG = 4_000;
   private static final int LONGEST_STATE = 200_000;
 
   /// The stored actors of one type with one label.
@@ -68,6 +69,7 @@ record StoreReader(ActorSystem system) {
   /// @param reminder the key of the reminder; empty for a message
   /// @param age how long the work has been parked
   /// @param signal present if the message is a signal for a workflow
+  /// @param isCancellation whether the message cancels a workflow; always present
   record Parked(
       String id,
       String actorType,
@@ -80,7 +82,8 @@ record StoreReader(ActorSystem system) {
       boolean isPartlyDone,
       long age,
       Optional<String> trace,
-      Optional<ParkedSignal> signal) {}
+      Optional<ParkedSignal> signal,
+      Optional<Boolean> isCancellation) {}
 
   /// What a retry of all parked work needs to know of an item.
   record ParkedId(String id, String actorType, String receiverType, boolean isPartlyDone) {}
@@ -89,13 +92,15 @@ record StoreReader(ActorSystem system) {
   ///
   /// @param left the time until its next scheduled run is due
   /// @param due when that run is due; always present
+  /// @param parked the error of its first parked run
   record Job(
       String name,
       String schedule,
       boolean isPaused,
       long left,
       int requested,
-      Optional<Instant> due) {}
+      Optional<Instant> due,
+      Optional<String> parked) {}
 
   /// A reminder with the path of its actor.
   record Due(String path, Alarm reminder) {}
@@ -117,7 +122,8 @@ record StoreReader(ActorSystem system) {
       Optional<Long> callAge) {}
 
   /// What the store has on one actor.
-  record Found(Optional<Stored> stored, List<ActionLog.Entry> actions) {}
+  record Found(
+      Optional<Stored> stored, List<ActionLog.Entry> actions, Optional<Reply.ParkedWork> parked) {}
 
   StoreAdmin admin() {
     return system
@@ -149,7 +155,7 @@ record StoreReader(ActorSystem system) {
         groups.stream().map(StoreReader::group).toList(),
         Stream.concat(ask.linked().flatMap(admin::parked).stream(), parked.stream().limit(count))
             .distinct()
-            .map(this::parked)
+            .map(parked()::shown)
             .toList(),
         parked.size() > count,
         reminders.stream()
@@ -164,27 +170,22 @@ record StoreReader(ActorSystem system) {
 
   private Job job(StoredJob job) {
     Instant due = job.due();
+    Optional<String> parked =
+        admin().parkedAt(new ActorId(job.name(), JobType.ACTOR), 1).stream()
+            .findFirst()
+            .map(it -> PlainText.of(SafeToString.cut(it.summary(), SHORT)));
     return new Job(
-        job.name(), job.schedule(), job.isPaused(), until(due), job.requested(), Optional.of(due));
+        job.name(),
+        job.schedule(),
+        job.isPaused(),
+        until(due),
+        job.requested(),
+        Optional.of(due),
+        parked);
   }
 
-  private Parked parked(StoredFailure work) {
-    return new Parked(
-        work.id(),
-        work.owner().type(),
-        path(work.receiver()),
-        work.reminder().isPresent() ? Optional.empty() : Optional.of(path(work.owner())),
-        work.reminder(),
-        SafeToString.cut(work.message(), LONG),
-        PlainText.of(work.summary()),
-        work.attempts(),
-        work.status() == StoredFailure.Status.PARTLY_DONE,
-        Math.max(0, -until(work.time())),
-        work.trace(),
-        ParkedSignal.in(work.message())
-            .map(it ->
-                new ParkedSignal(
-                    it.messageClass(), it.id(), SafeToString.cut(it.json(), LONG), it.isUnread())));
+  ParkedReader parked() {
+    return new ParkedReader(system, admin());
   }
 
   Reply entries(Question.StoredActors ask) {
@@ -240,7 +241,7 @@ record StoreReader(ActorSystem system) {
         .store()
         .flatMap(Store::admin)
         .flatMap(StoreAdmin::actions)
-        .map(it -> it.last(actor, limit))
+        .map(it -> CancelOutcome.applyTo(it.last(actor, limit), admin()))
         .orElse(List.of());
   }
 
@@ -308,7 +309,7 @@ record StoreReader(ActorSystem system) {
     Store store = system.settings().store().orElse(null);
     ActorId actor = ActorTree.named(path).orElse(null);
     if (store == null || actor == null) {
-      return new Found(Optional.empty(), List.of());
+      return new Found(Optional.empty(), List.of(), Optional.empty());
     }
     try {
       Optional<Loaded> data = TimeLimitedCalls.call(store, () -> store.read(actor));
@@ -330,7 +331,7 @@ record StoreReader(ActorSystem system) {
             Optional.empty(),
             Optional.of(why),
             Optional.empty());
-    return new Found(Optional.of(stored), List.of());
+    return new Found(Optional.of(stored), List.of(), Optional.empty());
   }
 
   private Found found(Store store, ActorId actor, Optional<Loaded> data) {
@@ -345,7 +346,8 @@ record StoreReader(ActorSystem system) {
         data.map(it -> stored(store, actor, it, shown)),
         actions(Optional.of(actor), ACTIONS).stream()
             .filter(action -> workflow.map(it -> it.isObjectOf(action)).orElse(true))
-            .toList());
+            .toList(),
+        store.admin().map(_ -> parked().at(actor)));
   }
 
   private Stored stored(

@@ -1,12 +1,15 @@
 package dev.talma.observer;
 
 import dev.talma.ActorSystem;
+import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.plumbing.SafeToString;
+import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.inspect.AllowedSignal;
+import dev.talma.workflow.inspect.CancelOutcome;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.KeyFilter;
 import dev.talma.workflow.inspect.LiveStep;
@@ -134,6 +137,18 @@ record WorkflowReader(ActorSystem system) {
         Math.max(0, age),
         !step.runner().isEmpty(),
         step.key());
+  }
+
+  static Reply cancellation(StoreAdmin store, ActorId actor) {
+    Inspection workflow = Inspection.read(store, actor).orElse(null);
+    if (workflow == null) {
+      return new Reply.Failed(Operation.UNCONFIRMED + "the workflow has ended, and is deleted");
+    }
+    Cancellation outcome = workflow.cancellation();
+    return new Reply.Cancelled(
+        outcome == Cancellation.PENDING || !workflow.hasSettled(),
+        outcome == Cancellation.CANCELLED,
+        CancelOutcome.inWords(workflow));
   }
 
   static Reply value(StoreAdmin store, Question.Value ask) {

@@ -264,7 +264,7 @@ class OnCallBrowserTest extends OperatorDesk {
     fill("//button[.='Send signal']");
     shows("dialog:modal", "Approved");
     WebElement json = browser.findElement(By.name("json"));
-    assertTrue(String.valueOf(json.getDomProperty("placeholder")).contains("\"by\":"));
+    shows("dialog:modal .sample", "\"by\":");
     assertEquals("", json.getDomProperty("value"));
     json.sendKeys(Keys.chord(Keys.CONTROL, "a"), "{\"who\":1}");
     browser.findElement(By.name("reason")).sendKeys("approved by phone");

@@ -134,6 +134,26 @@ class OperatorSignalTest {
     }
   }
 
+  record Labels(
+      List<String> tags,
+      Map<String, List<Integer>> counts,
+      List<@Nullable String> gaps,
+      Optional<List<String>> more) {}
+
+  @Test
+  void nullIsOnlyForAnElementThatIsNullable() {
+    try (ActorSystem bank =
+        bank(loans.withMessages(Labels.class).withOperatorMessages(Labels.class))) {
+      String json = "{\"tags\":[\"a\"],\"counts\":{\"k\":[1]},\"gaps\":[null],\"more\":[\"b\"]}";
+      Map.of("\"a\"", "tags", "[1]", "counts", "1", "counts", "\"b\"", "more")
+          .forEach((part, field) ->
+              assertContains(
+                  "each element of the field " + field + ", and not null",
+                  send(bank, "id", "Labels", json.replace(part, "null"))));
+      assertEquals("sent", send(bank, "id", "Labels", json));
+    }
+  }
+
   @Test
   void wrongJsonIsRejectedWithAnExample() {
     try (ActorSystem bank = bank(loans.withOperatorMessages(Approved.class))) {

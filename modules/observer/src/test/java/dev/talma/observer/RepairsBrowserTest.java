@@ -136,15 +136,12 @@ class RepairsBrowserTest extends OperatorDesk {
     shop = startShop();
     isBroken = false;
     open("#workflows?phase=FAILED");
-    fill("//main//button[.='Start over 3']", "-again");
+    fill("//main//button[.='Start over 2']", "-again");
     confirm("This changes up to 2 workflows.", "needs a confirmation on its own page: 1.");
     shows(".notice", "2 done, 0 not done.");
-    shows(".bulk", "Start over 1");
+    Await.until("the button is gone", SOON, () -> !text(browser, ".bulk").contains("Start over"));
     assertEquals(3, text(browser, ".rows").split("ended 3\\d min ago", -1).length - 1);
     assertTrue(holds("/^\\d{4}-/.test(document.querySelector('.rows td:last-child span').title)"));
-    fill("//main//button[.='Start over 1']", "-again");
-    shows("dialog:modal", "nothing to change");
-    fill("//dialog//button[.='Close']");
 
     Instant later = end.plus(Duration.ofMinutes(15));
     for (String order : List.of("", "&order=name")) {

@@ -1,7 +1,7 @@
 // @ts-check
 // Runs one workflow again under a new name: from its input, or as a fork from one of its steps.
 
-import { askOperator, REASON } from "./dialog.js";
+import { askOperator, REASON, thisPage } from "./dialog.js";
 import { changeOne } from "./mend.js";
 
 /** @typedef {import("./store.js").Act} Act */
@@ -21,11 +21,12 @@ export async function startOver(act, workflow, effect) {
   const [name, reason] = [given.name.trim(), given.reason];
   const what = `Start ${workflow.type}:${workflow.name} over as ${name}`;
   const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "NewStart", workflow, name, isConfirmed }, reason);
+  const isHere = thisPage();
   return changeOne(act, what, async () => {
     const reply = await ask(false);
     const needsConfirmation = reply.type === "Failed" && reply.reason.endsWith("with a confirmation");
     const question = { title: "Start over nevertheless?", text: `${reply.reason}.`, confirm: "Start over", isDangerous: true };
-    return needsConfirmation && (await askOperator(act, question)) !== null ? ask(true) : reply;
+    return needsConfirmation && isHere() && (await askOperator(act, question)) !== null ? ask(true) : reply;
   });
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // Counts and changes all workflows that match a filter.
 
-import { askOperator, askReason } from "./dialog.js";
+import { askOperator, askReason, thisPage } from "./dialog.js";
 import { filter, inWords, NO_EXCEPTION, START } from "./filter.js";
 import { changeAll } from "./mend.js";
 import { count, number, tag } from "./parts.js";
@@ -95,7 +95,7 @@ export function bulkButtons(act, selection, actions, counts) {
  * @param {string} action
  */
 async function changeMatches(act, selection, action) {
-  const { title, verb, effect, question } = ACTIONS[action];
+  const { title, verb, effect, question, caveat } = ACTIONS[action];
   const fields = [
     ...(question === undefined ? [] : [{ name: "step", label: question, isRequired: true }]),
     ...(action in SUFFIXES ? [{ name: "suffix", label: "Each new workflow gets the name of its origin, and this suffix", value: SUFFIXES[action], isRequired: true }] : []),
@@ -104,7 +104,9 @@ async function changeMatches(act, selection, action) {
   if (given === null) return;
   const remedy = { action, step: given.step ?? "", suffix: given.suffix?.trimEnd() ?? "" };
   const what = `${title}${remedy.step ? ` "${remedy.step}"` : ""}, for all ${inWords(selection.fields)}`;
+  const isHere = thisPage();
   const first = await extent(act, selection, remedy, null);
+  if (!isHere()) return;
   if (first.counted?.size === 0) return void askOperator(act, { title: `${what}: nothing to change`, text: first.text });
   let [shown, allowed] = [first, first.counted];
   const renew = async () => {
@@ -120,7 +122,7 @@ async function changeMatches(act, selection, action) {
   const reason = await askReason(act, { title: `${what}?`, now, renew, isDangerous: action !== "retry" });
   if (reason === null) return;
   const { counted } = shown;
-  await changeAll(act, what, counted === null ? allMatches(act, selection, remedy, reason) : countedMatches(act, selection, remedy, reason, counted));
+  await changeAll(act, what, counted === null ? allMatches(act, selection, remedy, reason) : countedMatches(act, selection, remedy, reason, counted), caveat);
 }
 
 /** @param {ActorId} workflow */

@@ -89,7 +89,7 @@ function line(view, { call, valueEntry, other, status }, place, { first, last, n
       span({ class: "soft" }, KINDS[kind] ?? kind),
       other === null ? strong({ class: "name" }, name) : actor(view.state, view.node, pathOf(other)),
       div({ class: "track", "aria-hidden": "true" }, call.begin ? span({ style: { marginLeft: share(from - first), width: share(to - from) } }) : null),
-      span({ class: "number" }, call.begin ? duration(to - from) : ""),
+      span({ class: "number" }, call.begin && (UNFINISHED.includes(outcome) || typeof call.millis === "number") ? duration(to - from) : ""),
       span({ class: isWell ? "soft outcome" : "error outcome" }, outcome === "unread" ? unread(view, valueEntry) : status === null ? words.filter(Boolean).join(", ") : phaseOf(status.phase)),
       cause === "" ? null : span({ class: "cause soft" }, cause),
     ),

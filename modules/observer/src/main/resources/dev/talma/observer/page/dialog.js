@@ -11,15 +11,17 @@ const { button, dialog, div, form, h2, input, label, p, pre } = tag;
  * @typedef {import("./store.js").Act} Act
  * @typedef {{ name: string, label: string, value?: string, isRequired?: boolean }} Field
  * @typedef {{ title: string, text?: string, quote?: string, fields?: Field[], confirm?: string, isDangerous?: boolean,
- *   now?: () => { text?: string, confirm?: string, obstacle?: string | null }, renew?: () => Promise<void> }} Question
+ *   now?: () => { text?: string, confirm?: string, obstacle?: string | null }, renew?: () => Promise<void>,
+ *   submit?: (values: Record<string, string>) => Promise<string | null> }} Question
  *   Without `confirm`, the dialog only tells something. `now` gives the current text and button, and why the action is not
- *   possible now. `renew` reads the figures for `now` again, and throws an exception if it cannot.
+ *   possible now. `renew` reads the figures for `now` again, and throws an exception if it cannot. `submit` returns why it rejects the
+ *   values, and the dialog then stays open.
  */
 
 /** @type {Field} */
 export const REASON = { name: "reason", label: "Your reason, for the record (optional)" };
 
-/** @typedef {{ question: Question, answer: (values: Record<string, string> | null) => void, key: number, trouble?: string }} Open */
+/** @typedef {{ question: Question, answer: (values: Record<string, string> | null) => void, key: number, trouble?: string, refusal?: string | null, isSending?: boolean }} Open */
 
 /** @type {Open | null} */
 let open = null;
@@ -69,6 +71,18 @@ export function askOperator(act, question) {
  */
 export const askReason = async (act, question) => (await askOperator(act, { confirm: "Confirm", ...question, fields: [REASON] }))?.reason ?? null;
 
+/** Called when the address changes, because a dialog belongs to its page. */
+export function dismissQuestion() {
+  open?.answer(null);
+  open = null;
+}
+
+/** Returns a test whether the page still has its current address. A dialog that opens after a slow answer needs that. */
+export function thisPage() {
+  const { hash } = location;
+  return () => location.hash === hash;
+}
+
 /** @param {HTMLDialogElement | null} element */
 export const showModal = (element) => {
   if (element?.open === false) element.showModal();
@@ -97,7 +111,8 @@ export const textField = ({ name, label: title, value = "", isRequired = false }
 /** @param {Act} act */
 export function questionDialog(act) {
   if (open === null) return null;
-  const { question, answer, key, trouble } = open;
+  const own = open;
+  const { question, answer, key, trouble, refusal, isSending } = own;
   const end = (/** @type {Record<string, string> | null} */ values) => {
     if (open?.key !== key) return;
     open = null;
@@ -105,20 +120,32 @@ export function questionDialog(act) {
     act.show();
     answer(values);
   };
+  const onSubmit = async (/** @type {SubmitEvent} */ event) => {
+    const values = submitted(event);
+    if (question.submit) {
+      own.isSending = true;
+      act.show();
+      own.refusal = await question.submit(values);
+      own.isSending = false;
+    }
+    if (own.refusal) act.show();
+    else end(values);
+  };
   const now = question.now?.() ?? {};
   const obstacle = question.confirm === undefined ? null : (connection.trouble ?? trouble ?? now.obstacle ?? null);
   return dialog(
     { key, class: "small", ref: showModal, onClose: () => end(null), "aria-label": question.title },
     form(
-      { onSubmit: (/** @type {SubmitEvent} */ event) => end(submitted(event)) },
+      { onSubmit },
       h2(null, question.title),
       question.quote === undefined ? null : pre(null, question.quote),
       (now.text ?? question.text ?? "").split("\n").map((text) => p({ class: obstacle === null ? "" : "soft" }, text)),
       obstacle === null ? null : p({ class: "caution", role: "status" }, obstacle),
       div({ class: "filters" }, question.fields?.map((field) => textField(field))),
+      refusal ? p({ class: "refusal error", role: "alert" }, refusal) : null,
       div(
         { class: "actions" },
-        question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null, class: question.isDangerous ? "danger" : "primary" }, now.confirm ?? question.confirm),
+        question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null || isSending, class: question.isDangerous ? "danger" : "primary" }, now.confirm ?? question.confirm),
         // Without a field, the browser would focus the first button, and a stray Enter would confirm.
         button({ type: "button", class: "plain", autofocus: !question.fields?.length, onClick: () => end(null) }, "Close"),
       ),

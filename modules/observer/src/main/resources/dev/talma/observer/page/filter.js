@@ -23,12 +23,31 @@ export const hasPosition = ({ at, notAt, exception, atSince, atBefore }) => notA
 /** @param {Fields} fields */
 export const isFiltered = (fields) => Object.values({ ...fields, order: "" }).flat().join("").trim() !== "";
 
+const TIMES = ["atSince", "atBefore", "since", "before"];
+
+/**
+ * A time for the address. It is in UTC, so that it means the same to a reader in another zone.
+ * @param {string} time
+ */
+const universal = (time) => (Number.isNaN(Date.parse(time)) ? time : new Date(time).toISOString().replace(":00.000Z", "Z"));
+
+/**
+ * A time of a filter in the zone of the browser, such as `2027-01-31T08:00`.
+ * @param {string} time
+ */
+export function local(time) {
+  const at = new Date(time);
+  if (Number.isNaN(at.getTime())) return time;
+  const [month, day, hour, minute, second] = [at.getMonth() + 1, at.getDate(), at.getHours(), at.getMinutes(), at.getSeconds()].map((part) => `${part}`.padStart(2, "0"));
+  return `${`${at.getFullYear()}`.padStart(4, "0")}-${month}-${day}T${hour}:${minute}${second === "00" ? "" : `:${second}`}`;
+}
+
 /**
  * The place of a list in the address.
  * @param {Partial<Fields>} fields
  */
 export function addressOf(fields) {
-  const pairs = Object.entries(fields).flatMap(([name, value]) => [value].flat().map((each) => [name, each]));
+  const pairs = Object.entries(fields).flatMap(([name, value]) => [value].flat().map((each) => [name, TIMES.includes(name) ? universal(each) : each]));
   const query = `${new URLSearchParams(pairs.filter(([, value]) => value !== ""))}`;
   return query === "" ? "workflows" : `${hasPosition({ ...NONE, ...fields }) ? BY_POSITION : "workflows"}?${query}`;
 }
@@ -56,7 +75,7 @@ export function mistake({ key, at, since, before, atSince, atBefore }) {
 /** @param {Fields} fields */
 export function filter(fields) {
   const { actorType, phase, name, key, cause, at, notAt, exception, atSince, atBefore, since, before } = fields;
-  const instant = (/** @type {string} */ local) => (local === "" ? null : new Date(local).toISOString());
+  const instant = (/** @type {string} */ time) => (time === "" ? null : new Date(time).toISOString());
   return {
     actorType: actorType || null,
     phase: phase || null,
@@ -83,8 +102,8 @@ export const inWords = ({ actorType, phase, name, key, cause, at, notAt, excepti
     notAt.length > 0 && `at other calls than ${notAt.length > 2 ? `the ${notAt.length} most frequent` : notAt.map((call) => `"${call}"`).join(" and ")}`,
     exception && (exception === NO_EXCEPTION ? "without an exception" : `with ${simple(exception)}`),
     cause && `whose cause contains "${cause}"`,
-    atSince && `whose call began since ${atSince} ${ZONE}`,
-    atBefore && `whose call began before ${atBefore} ${ZONE}`,
-    since && `changed since ${since} ${ZONE}`,
-    before && `changed before ${before} ${ZONE}`,
+    atSince && `whose call began since ${local(atSince)} ${ZONE}`,
+    atBefore && `whose call began before ${local(atBefore)} ${ZONE}`,
+    since && `changed since ${local(since)} ${ZONE}`,
+    before && `changed before ${local(before)} ${ZONE}`,
   ].filter(Boolean).join(" ");

@@ -3,12 +3,13 @@
 
 import { askReason } from "./dialog.js";
 import { changeOne } from "./mend.js";
-import { card, list, number, tag } from "./parts.js";
+import { crashesOf } from "./failures.js";
+import { brief, card, date, list, number, tag } from "./parts.js";
 import { due } from "./times.js";
 
 const { button, code, div, span } = tag;
 
-/** @typedef {{ name: string, schedule: string, isPaused: boolean, left: number, due?: string | null, requested: number }} Job */
+/** @typedef {{ name: string, schedule: string, isPaused: boolean, left: number, due?: string | null, requested: number, parked?: string | null }} Job */
 
 /**
  * @param {Job} job
@@ -17,6 +18,21 @@ const { button, code, div, span } = tag;
 function nextRun({ isPaused, left, due: time }, readAt) {
   if (isPaused) return left > 0 ? "none missed" : "at the resume";
   return due({ left, due: time }, readAt);
+}
+
+/**
+ * The store has the parked runs, and the nodes remember the last failed attempt.
+ * @param {import("./store.js").State} state
+ * @param {Job} job
+ */
+function failures(state, { name, parked }) {
+  /** @type {{ crash: { path: string, time: number, cause: string } }[]} */
+  const crashes = crashesOf(state);
+  const last = crashes.find(({ crash }) => crash.path === `/${name}:job`)?.crash;
+  return [
+    last ? div({ class: "cause error" }, `Last failure at ${date(last.time)}: ${brief(last.cause.split("\n")[0])}`) : null,
+    parked ? div({ class: "cause error" }, `A run is parked: ${brief(parked)}`) : null,
+  ];
 }
 
 /**
@@ -48,18 +64,19 @@ export function jobs(state, act, all, readAt) {
     "Cron jobs",
     null,
     list(
-      [["Job", "words"], ["Schedule", "words minor"], ["Status", "whole"], ["Next run", "number"], ["Requested runs", "number minor"], ["", "whole"]],
+      [["Job", "words"], ["Schedule", "words minor"], ["Status", "words"], ["Next run", "number"], ["Requested runs", "number minor"], ["", "whole"]],
       all.map((job) => ({
         key: job.name,
         cells: [
           job.name,
           code(null, job.schedule),
-          job.isPaused ? span({ class: "caution" }, "paused") : "active",
+          [job.isPaused ? span({ class: "caution" }, "paused") : "active", failures(state, job)],
           nextRun(job, readAt),
           number(job.requested),
           state.control ? buttons(job) : "",
         ],
       })),
+      "stacked",
     ),
   );
 }

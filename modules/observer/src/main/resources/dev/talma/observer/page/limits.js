@@ -1,7 +1,8 @@
 // @ts-check
 // The limits of workflows.
 
-import { askOperator, REASON } from "./dialog.js";
+import { isUnknown } from "./ask.js";
+import { askOperator, REASON, thisPage } from "./dialog.js";
 import { changeOne } from "./mend.js";
 import { card, list, number, tag } from "./parts.js";
 
@@ -28,10 +29,15 @@ export function limits(state, act, all) {
     const what = `Change "${title}" of the limit ${name}`;
     const change = async () => {
       const field = { name: "value", label: `${bound.startsWith("rate") ? "A rate like 100/1m" : "A number (0 pauses)"}, or none`, value: bounds[bound], isRequired: true };
-      const given = await askOperator(act, { title: what, fields: [field, REASON], confirm: "Change" });
-      if (given === null) return;
-      const { value, reason } = given;
-      await changeOne(act, `${what} to ${value}`, () => act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }, reason));
+      const isHere = thisPage();
+      // After a rejection, the dialog stays open, so that the operator can correct the value.
+      const submit = async (/** @type {Record<string, string>} */ { value, reason }) => {
+        const reply = await act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }, reason);
+        if (reply.type === "Failed" && !isUnknown(reply.reason) && isHere()) return reply.reason;
+        void changeOne(act, `${what} to ${value}`, async () => reply);
+        return null;
+      };
+      await askOperator(act, { title: what, fields: [field, REASON], confirm: "Change", submit });
     };
     return [
       state.control ? button({ title: what, onClick: change }, bounds[bound]) : bounds[bound],
@@ -47,6 +53,7 @@ export function limits(state, act, all) {
         key: limit.name,
         cells: [limit.name, ...BOUNDS.map((column) => cell(limit, column)), number(limit.permits), number(limit.waiting)],
       })),
+      "stacked",
     ),
   );
 }

@@ -1,6 +1,7 @@
 // @ts-check
-// The stored workflows and actors that match the text of the search box.
+// The stored workflows, actors and parked work that match the text of the search box.
 
+import { parkedList } from "./parked.js";
 import { count, tag } from "./parts.js";
 import { storeNode } from "./store.js";
 import { actorList, storeAddress } from "./stored.js";
@@ -16,9 +17,11 @@ const { a, div, p } = tag;
 /** A search is repeated only after so many times its duration. */
 const REST = 20;
 
+const MAX_REST = 60_000;
 const MAX_OF_TYPE = 10;
+const MAX_PARKED = 3;
 
-/** @type {{ text: string, node: string, found: Found, actors: Found, time: number, restsUntil: number } | null} */
+/** @type {{ text: string, node: string, found: Found, actors: Found, parked: import("./parked.js").ParkedWork | import("./store.js").Failed, time: number, restsUntil: number } | null} */
 let shown = null;
 
 /**
@@ -30,8 +33,33 @@ export async function lookUpInStore(state, { ask }) {
   const node = storeNode(state);
   const begin = Date.now();
   if (node === undefined || (shown?.text === text && begin < shown.restsUntil)) return;
-  const [found, actors] = await Promise.all([ask({ type: "SearchWorkflows", text }, node), ask({ type: "StoredByName", prefix: text, after: "", count: MAX_OF_TYPE }, node)]);
-  if (text === state.text) shown = { text, node, found, actors, time: Date.now(), restsUntil: begin + REST * (Date.now() - begin) };
+  const questions = [{ type: "SearchWorkflows", text }, { type: "StoredByName", prefix: text, after: "", count: MAX_OF_TYPE }, { type: "SearchParked", text, count: MAX_PARKED }];
+  const [found, actors, parked] = await Promise.all(questions.map((question) => ask(question, node)));
+  // A failure may have waited for a timeout, which says nothing about the cost of the search.
+  const hasFailed = [found, actors, parked].some(({ type }) => type === "Failed");
+  if (text === state.text) shown = { text, node, found, actors, parked, time: Date.now(), restsUntil: hasFailed ? 0 : begin + Math.min(MAX_REST, REST * (Date.now() - begin)) };
+}
+
+/** Called after a change, so that the next look searches again. */
+export function expireLookup() {
+  if (shown !== null) shown.restsUntil = 0;
+}
+
+/**
+ * @param {State} state
+ * @param {import("./store.js").Act} act
+ */
+export function parkedWorkFound(state, act) {
+  if (shown?.text !== state.text) return null;
+  const { text, node, parked, time } = shown;
+  if (parked.type === "Failed") return div({ class: "card parked-found" }, p({ class: "error" }, `The parked work cannot be searched: ${parked.reason}`));
+  if (parked.items.length === 0 && !parked.isPartial) return null;
+  const now = () => ({ items: shown?.parked.type === "ParkedWork" ? shown.parked.items : [], trouble: null });
+  return div(
+    { class: "card parked-found" },
+    div({ class: "note" }, `${parked.hasMore || parked.isPartial ? "At least " : ""}${count(parked.items.length, "parked item", "parked items")} with “${text}” in the id, an actor or the error.`),
+    parkedList(state, act, parked, text, { node, time, now }),
+  );
 }
 
 /** @param {State} state */

@@ -66,7 +66,7 @@ function report(notice, what, reply) {
   } else if (isUnknown(reply.reason)) {
     Object.assign(notice, { text: `Unknown whether this was done: ${what}`, reasons: [reply.reason, LOOK_FIRST], tone: "warn", isFollowed: false });
   } else {
-    Object.assign(notice, { text: `Not done: ${what}`, reasons: [reply.reason], tone: "bad" });
+    Object.assign(notice, { text: `Not done: ${what}`, reasons: [reply.reason], tone: "bad", isFollowed: false });
   }
 }
 
@@ -79,11 +79,13 @@ function report(notice, what, reply) {
  */
 async function follow(act, notice, what, ask) {
   let { reasons } = notice;
+  let pause = FOLLOW_PAUSE / 8;
   while (notice.isFollowed && notices.includes(notice)) {
-    await new Promise((resume) => setTimeout(resume, FOLLOW_PAUSE));
+    await new Promise((resume) => setTimeout(resume, pause));
+    pause = Math.min(FOLLOW_PAUSE, 2 * pause);
     if (document.visibilityState === "hidden") continue;
     const reply = await ask().catch(() => /** @type {Failed} */ ({ type: "Failed", reason: "The program does not answer" }));
-    if (reply.type === "Done" || isUnknown(reply.reason)) {
+    if (reply.type === "Done" || reply.isFinal || isUnknown(reply.reason)) {
       report(notice, what, reply);
       ({ reasons } = notice);
     } else {
@@ -91,6 +93,7 @@ async function follow(act, notice, what, ask) {
     }
     act.show();
   }
+  await act.reload();
 }
 
 /**
@@ -113,8 +116,9 @@ export const changeOne = (act, what, ask, askAgain) =>
  * @param {Act} act
  * @param {string} what
  * @param {AsyncIterable<Mended | Failed>} batches
+ * @param {string} [caveat] what "done" does not say
  */
-export const changeAll = (act, what, batches) =>
+export const changeAll = (act, what, batches, caveat) =>
   withNotice(act, what, async (notice) => {
     notice.canStop = true;
     let [done, refused, unknown, gone] = [0, 0, 0, 0];
@@ -139,6 +143,7 @@ export const changeAll = (act, what, batches) =>
       act.show();
     }
     notice.text = `${sums()}.${refused + unknown > MOST_REASONS ? ` These are the first ${MOST_REASONS} reasons.` : ""}`;
+    if (caveat && done > 0) notice.reasons.push(caveat);
   });
 
 /** @param {Act} act */

@@ -130,17 +130,17 @@ export const nothing = (text) => div({ class: "nothing" }, text);
 /** @param {string | null | undefined} trace */
 export const stackTrace = (trace) => (trace ? details({ class: "trace" }, summary(null, "Stack trace"), pre({ class: "stack" }, trace)) : null);
 
-/** A table. Each column has a title, and may be `number`, `wide`, `minor`, `whole`, `words` or `example`. */
-export const list = (columns, rows) =>
+/** A table. Each column has a title, and may be `number`, `wide`, `minor`, `whole`, `words` or `example`. With the style `stacked`, a row wraps on a phone. */
+export const list = (columns, rows, style = "") =>
   div(
-    { class: "scroll" },
+    { class: `scroll ${style}` },
     table(
       null,
       thead(null, tr(null, columns.map(([title, kind]) => th({ class: kind }, title)))),
       tbody(
         null,
         rows.map(({ key, cells }) =>
-          tr({ key }, cells.map((cell, i) => td({ class: columns[i][1] }, cell)))),
+          tr({ key }, cells.map((cell, i) => td({ class: columns[i][1], "data-title": style && i > 0 ? columns[i][0] : undefined }, cell)))),
       ),
     ),
   );

@@ -6,9 +6,9 @@ import { isUnknown } from "./ask.js";
 import { closeModal, REASON, showModal, submitted, textField } from "./dialog.js";
 import { changeOne, dropResults } from "./mend.js";
 import { tag } from "./parts.js";
-import { formatted } from "./values.js";
+import { copyable, formatted } from "./values.js";
 
-const { button, dialog, div, form, h2, label, option, p, select, textarea } = tag;
+const { button, dialog, div, form, h2, label, option, p, pre, select, textarea } = tag;
 
 /**
  * @typedef {import("./store.js").Act} Act
@@ -62,6 +62,11 @@ export function askSignal(act, workflow, signals, chosen) {
   act.show();
 }
 
+/** Called when the address changes. */
+export function dismissSignal() {
+  open = null;
+}
+
 /** @param {Act} act */
 export function signalDialog(act) {
   const shown = open;
@@ -108,10 +113,11 @@ export function signalDialog(act) {
       div(
         { class: "filters" },
         label(null, "Class", select({ value: chosen.name, disabled: shown.isSending, onChange: choose }, signals.map(({ name }) => option({ value: name }, name)))),
+        div({ class: "sample" }, copyable("Example", () => formatted(chosen.example), pre(null, formatted(chosen.example)))),
         label(
           { key: chosen.name },
           "JSON, in the form of the example",
-          textarea({ name: "json", rows: Math.min(14, Math.max(4, formatted(chosen.example).split("\n").length)), required: true, spellcheck: false, placeholder: formatted(chosen.example) }),
+          textarea({ name: "json", rows: Math.min(14, Math.max(4, formatted(chosen.example).split("\n").length)), required: true, spellcheck: false }),
         ),
         textField({ name: "id", label: "Id: the workflow takes each id once", value: shown.id, isRequired: true }, shown.id),
         textField(REASON),

@@ -3,25 +3,25 @@
 
 import { actionList } from "./actions.js";
 import { aged, pending } from "./age.js";
-import { askOperator, askReason } from "./dialog.js";
+import { askOperator, askReason, thisPage } from "./dialog.js";
 import { jobs } from "./jobs.js";
-import { changeAll, changeOne } from "./mend.js";
-import { actor, brief, card, count, date, list, nothing, number, pathOf, shownPath, stackTrace, tag } from "./parts.js";
-import { forgetStoredActors, linkedParkedId, lookAtStoredActors, storedActors } from "./stored.js";
-import { ago, due, repeats } from "./times.js";
-import { formatted } from "./values.js";
+import { changeAll } from "./mend.js";
+import { PARTIAL_SEARCH, parkedItem } from "./parked.js";
+import { actor, card, count, list, nothing, number, pathOf, tag } from "./parts.js";
+import { forgetStoredActors, linkedParkedId, lookAtStoredActors, parkedFilter, storedActors, typeInto } from "./stored.js";
+import { due, repeats } from "./times.js";
 
-const { article, button, code, div, p, pre, span, strong, wbr } = tag;
+const { article, button, code, div, input, label, p, strong, wbr } = tag;
 
 /**
  * @typedef {{ actorType: string, label: string | null, count: number }} Group
  * @typedef {{ key: string, message: string, left: number, period: number | null, due?: string | null, schedule?: string | null }} Alarm
  * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
  *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null,
- *   signal?: { messageClass: string, id: string, json: string } | null }} Parked
+ *   signal?: { messageClass: string, id: string, json: string } | null, isCancellation?: boolean | null }} Parked
  * @typedef {{ id: string, actorType: string, receiverType: string, isPartlyDone: boolean }} ParkedId
  * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, call?: string | null, callAge?: number | null }} Entry
- * @typedef {{ type: "Failed", reason: string }} Failed
+ * @typedef {{ type: "Failed", reason: string, isFinal?: boolean }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
  *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[],
  *   hasMoreReminders: boolean, hasMoreActions: boolean }} Inventory
@@ -35,7 +35,8 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 const PAGE = 25;
 const BATCH = 50;
 const MAX_ROWS = 1000;
-const PARTLY_DONE = "Partly done: a retry repeats the changes that the actor has stored.";
+/** A search is repeated only after so many times its duration. */
+const REST = 20;
 const MOST_COUNTED = 10_000;
 export const OPEN = ["RUNNING", "WAITING", "STUCK"];
 const ENDED = ["DONE", "FAILED", "CANCELLED", "ABANDONED"];
@@ -51,6 +52,8 @@ const shown = {
   time: 0,
   /** @type {string | null} Why no newer inventory has come. */
   trouble: null,
+  /** @type {{ text: string, count: number, found: import("./parked.js").ParkedWork | Failed, time: number, restsUntil: number } | null} The parked work that matches the filter. */
+  matches: null,
   parked: PAGE,
   reminders: PAGE,
   actions: PAGE,
@@ -73,6 +76,7 @@ export function storeNode(state, actorType = "") {
 /** Called when this view is opened. What it showed at the last visit may be long out of date. */
 export function forgetStore() {
   shown.inventory = null;
+  shown.matches = null;
   forgetStoredActors();
 }
 
@@ -89,7 +93,24 @@ export async function lookAtStore(state, { ask }) {
   if (inventory.type === "Failed" && shown.inventory?.type === "Inventory") shown.trouble = `The store cannot be read: ${inventory.reason}`;
   else Object.assign(shown, { node, inventory, time: Date.now(), trouble: null });
   if (inventory.type === "Failed" || node === undefined) return;
-  await lookAtStoredActors(ask, node, inventory.groups.filter((group) => !isOfWorkflows(group)));
+  await Promise.all([lookAtStoredActors(ask, node, inventory.groups.filter((group) => !isOfWorkflows(group))), lookAtMatches(ask, node)]);
+}
+
+/**
+ * @param {Act["ask"]} ask
+ * @param {string} node
+ */
+async function lookAtMatches(ask, node) {
+  const [text, count, begin] = [parkedFilter().trim(), shown.parked, Date.now()];
+  if (text === "" || (shown.matches?.text === text && shown.matches.count === count && begin < shown.matches.restsUntil)) return;
+  const found = await ask({ type: "SearchParked", text, count }, node);
+  const time = Date.now();
+  if (text === parkedFilter().trim()) shown.matches = { text, count, found, time, restsUntil: found.type === "Failed" ? 0 : begin + REST * (time - begin) };
+}
+
+/** Called after a change, so that the next look searches again. */
+export function expireMatches() {
+  if (shown.matches !== null) shown.matches.restsUntil = 0;
 }
 
 /**
@@ -143,8 +164,9 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
   const retry = (/** @type {string} */ type) => {
     const what = `Retry all parked work${type && ` for ${type}`}`;
     const onClick = async () => {
-      const all = await allParked(act, type).catch((failure) => askOperator(act, { title: "The parked work cannot be listed", text: failure.message }));
-      if (!Array.isArray(all)) return;
+      const isHere = thisPage();
+      const all = await allParked(act, type).catch((failure) => (isHere() ? askOperator(act, { title: "The parked work cannot be listed", text: failure.message }) : null));
+      if (!Array.isArray(all) || !isHere()) return;
       let left = all;
       const renew = async () => {
         const ids = new Set((await allParked(act, type)).map(({ id }) => id));
@@ -161,63 +183,37 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
     const listed = parked.filter((work) => !work.isPartlyDone && (type === "" || work.receiver.startsWith(`/${type}:`))).length;
     return button({ onClick }, `Retry all ${number(listed)}${hasMoreParked ? "+" : ""}${type && ` for ${type}`}`);
   };
+  const isFiltered = parkedFilter().trim() !== "";
+  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => typeInto(state, act, { find: target.value });
+  const now = () => ({ items: shown.inventory?.type === "Inventory" ? shown.inventory.parked : [], trouble: shown.trouble });
+  const all = () => [
+    parked.length > 0 && state.control ? div({ class: "actions all" }, retry(""), receivers.length > 1 || hasMoreParked ? receivers.map(retry) : null) : null,
+    linkedParkedId() === null || parked.some(({ id }) => id === linkedParkedId()) ? null : p({ class: "caution" }, "The linked item is not in this list. It may have been retried or discarded."),
+    parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work, { node: shown.node, time: shown.time, now })),
+    more(act, "parked", hasMoreParked),
+  ];
   return card(
     "Parked work",
     parked.length > 0 && !state.control ? "This page only looks. To retry, you need the right of control, or talma-cli" : null,
-    parked.length > 0 && state.control ? div({ class: "actions all" }, retry(""), receivers.length > 1 || hasMoreParked ? receivers.map(retry) : null) : null,
-    linkedParkedId() === null || parked.some(({ id }) => id === linkedParkedId()) ? null : p({ class: "caution" }, "The linked item is not in this list. It may have been retried or discarded."),
-    parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work)),
-    more(act, "parked", hasMoreParked),
+    parked.length === 0 && parkedFilter() === "" ? null : div({ class: "filters" }, label(null, "Id, actor or error contains", input({ name: "find", value: parkedFilter(), onInput }))),
+    isFiltered ? matchingWork(state, act) : all(),
   );
 }
 
 /**
  * @param {State} state
  * @param {Act} act
- * @param {Parked} work
  */
-function parkedItem(state, act, work) {
-  const { signal } = work;
-  const from = work.sender === null || work.sender === work.receiver ? "" : ` from ${shownPath(work.sender)}`;
-  const kind = signal ? `signal ${signal.messageClass} with the id "${signal.id}"` : work.sender === null ? `reminder "${work.reminder}"` : "message";
-  const contents = signal ? formatted(signal.json) : work.message;
-  const change = (/** @type {"Retry" | "Discard"} */ verb, /** @type {string} */ effect) => async () => {
-    const what = `${verb} the parked ${kind}${from} for ${shownPath(work.receiver)}`;
-    const text = `It was parked at ${date(shown.time - work.age)}, after ${brief(work.error).replace(/\.$/, "")}. ${effect}`;
-    const isGone = () => shown.inventory?.type === "Inventory" && !shown.inventory.parked.some(({ id }) => id === work.id);
-    const now = () => ({ obstacle: shown.trouble ?? (isGone() ? "This item is no longer in the list of parked work." : null) });
-    const reason = await askReason(act, { title: `${what}?`, quote: contents, text, now, confirm: verb, isDangerous: verb === "Discard" });
-    const question = { type: "Intervene", action: verb.toUpperCase(), actorType: work.actorType, name: work.id, reason };
-    if (reason !== null) await changeOne(act, what, () => act.ask(question, storeNode(state, work.actorType)));
-  };
-  const retry = change("Retry", `It leaves this list for new attempts, and is parked again if they fail.${work.isPartlyDone ? ` ${PARTLY_DONE}` : ""}`);
-  const discard = change("Discard", "It is deleted permanently. This cannot be undone.");
-  return article(
-    { key: work.id, class: work.id === linkedParkedId() ? "parked linked" : "parked" },
-    div(
-      { class: "about" },
-      p(
-        null,
-        actor(state, shown.node, work.receiver),
-        span(
-          { class: "note" },
-          work.sender === null ? ["reminder ", code(null, work.reminder)] : kind,
-          work.sender === null || from === "" ? null : [" from ", actor(state, shown.node, work.sender)],
-          " · parked ",
-          ago(work.age, shown.time),
-          work.attempts === 0 ? null : `, after ${count(work.attempts, "attempt", "attempts")}`,
-        ),
-      ),
-      p({ class: "cause error" }, work.error),
-      work.isPartlyDone ? p({ class: "caution" }, PARTLY_DONE) : null,
-      stackTrace(work.trace),
-      pre(null, contents),
-      p({ class: "soft id" }, work.id),
-    ),
-    state.control
-      ? div({ class: "actions" }, button({ onClick: retry }, "Retry"), button({ class: "danger", onClick: discard }, "Discard"))
-      : null,
-  );
+function matchingWork(state, act) {
+  if (shown.matches?.text !== parkedFilter().trim()) return pending("Searching…");
+  const { found, time } = shown.matches;
+  if (found.type === "Failed") return p({ class: "error" }, `The parked work cannot be searched: ${found.reason}`);
+  const now = () => ({ items: shown.matches?.found.type === "ParkedWork" ? shown.matches.found.items : [], trouble: shown.trouble });
+  return [
+    found.items.length === 0 ? nothing("No parked work matches. Upper and lower case differ.") : found.items.map((work) => parkedItem(state, act, work, { node: shown.node, time, now })),
+    found.isPartial ? p({ class: "soft" }, PARTIAL_SEARCH) : null,
+    more(act, "parked", found.hasMore),
+  ];
 }
 
 /**

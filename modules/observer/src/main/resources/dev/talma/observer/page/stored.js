@@ -12,7 +12,7 @@ const { a, button, code, div, input, label, span, strong } = tag;
  * @typedef {import("./store.js").Group} Group
  * @typedef {import("./store.js").State} State
  * @typedef {import("./store.js").Act} Act
- * @typedef {{ type: string, label: string, name: string, after: string[] }} Place The list begins after the last name of `after`. The others lead back.
+ * @typedef {{ type: string, label: string, name: string, find: string, after: string[] }} Place `find` filters the parked work. The list begins after the last name of `after`. The others lead back.
  */
 
 const PAGE = 25;
@@ -21,7 +21,7 @@ const shown = {
   /** The part of the address after its `?`. */
   query: "",
   /** @type {Place} */
-  place: { type: "", label: "", name: "", after: [] },
+  place: { type: "", label: "", name: "", find: "", after: [] },
   node: "",
   /** @type {import("./store.js").Entries | import("./store.js").Failed | null} */
   entries: null,
@@ -41,12 +41,14 @@ export function storeAddress({ after = [], ...texts }) {
 export function readStorePlace(query) {
   if (query === shown.query) return;
   const given = new URLSearchParams(query);
-  const place = { type: given.get("type") ?? "", label: given.get("label") ?? "", name: given.get("name") ?? "", after: given.getAll("after") };
+  const place = { type: given.get("type") ?? "", label: given.get("label") ?? "", name: given.get("name") ?? "", find: given.get("find") ?? "", after: given.getAll("after") };
   Object.assign(shown, { query, place, entries: null });
 }
 
 /** The id of the parked item to which a link has led; null if there is none. */
 export const linkedParkedId = () => new URLSearchParams(shown.query).get("parked");
+
+export const parkedFilter = () => shown.place.find;
 
 export function forgetStoredActors() {
   shown.entries = null;
@@ -77,6 +79,21 @@ export async function lookAtStoredActors(ask, node, groups) {
 let typed = 0;
 
 /**
+ * Puts what the operator types into the address, without an entry in the history.
+ * @param {State} state
+ * @param {Act} act
+ * @param {Partial<Place>} changed
+ */
+export function typeInto(state, act, changed) {
+  state.place = storeAddress({ ...shown.place, ...changed });
+  history.replaceState(null, "", [`#${state.place}`, ...location.hash.split("/").slice(1)].join("/"));
+  readStorePlace(state.place.split("?")[1] ?? "");
+  clearTimeout(typed);
+  typed = setTimeout(act.refresh, 200);
+  act.show();
+}
+
+/**
  * @param {State} state
  * @param {Act} act
  * @param {Group[]} groups
@@ -85,14 +102,7 @@ let typed = 0;
 export function storedActors(state, act, groups, hasWorkflows) {
   const place = chosen(groups);
   const goTo = (/** @type {Partial<Place>} */ changed) => () => (location.hash = storeAddress({ ...place, ...changed }));
-  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
-    state.place = storeAddress({ ...place, name: target.value, after: [] });
-    history.replaceState(null, "", [`#${state.place}`, ...location.hash.split("/").slice(1)].join("/"));
-    readStorePlace(state.place.split("?")[1] ?? "");
-    clearTimeout(typed);
-    typed = setTimeout(act.refresh, 200);
-    act.show();
-  };
+  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => typeInto(state, act, { ...place, name: target.value, after: [] });
   const chip = (/** @type {Group} */ group) =>
     button(
       {
@@ -107,7 +117,7 @@ export function storedActors(state, act, groups, hasWorkflows) {
     );
   const { entries } = shown;
   const last = entries?.type === "Entries" && entries.hasMore ? entries.entries.at(-1) : undefined;
-  return card(
+  const content = card(
     "Stored actors",
     ["whether or not they run", hasWorkflows ? [". ", a({ class: "link", href: "#workflows" }, "Show the workflows")] : null],
     groups.length === 0
@@ -116,6 +126,7 @@ export function storedActors(state, act, groups, hasWorkflows) {
     place.after.length > 0 ? button({ class: "plain", onClick: goTo({ after: place.after.slice(0, -1) }) }, "← Back") : null,
     last === undefined ? null : button({ class: "plain", onClick: goTo({ after: [...place.after, last.name] }) }, "Next →"),
   );
+  return div({ class: entries === null ? "stored-actors" : "stored-actors loaded", tabindex: -1 }, content);
 }
 
 /**

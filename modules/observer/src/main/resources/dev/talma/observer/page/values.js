@@ -70,7 +70,7 @@ function copyButton(what, text) {
     dataset.result = await Promise.resolve(text()).then(copy).then(() => "✓", () => "failed");
     setTimeout(() => delete dataset.result, 2000);
   };
-  return button({ class: "plain copy", "aria-label": `Copy ${what}`, onClick }, "Copy");
+  return button({ type: "button", class: "plain copy", "aria-label": `Copy ${what}`, onClick }, "Copy");
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { aged, dimmed, pending } from "./age.js";
 import { bulkButtons, countMatches } from "./bulk.js";
-import { addressOf, fieldsOf, filter, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
+import { addressOf, fieldsOf, filter, hasPosition, inWords, isFiltered, local, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
 import { limits } from "./limits.js";
 import { aboutStuck, actor, brief, card, clock, duration, list, nothing, number, phaseOf, tag, ZONE } from "./parts.js";
 import { OPEN, size, storeNode, unknownTypes } from "./store.js";
@@ -220,7 +220,7 @@ function filters(state, act) {
   });
   const any = () => option({ value: "" }, "any");
   const time = (/** @type {string} */ words, /** @type {"atSince" | "atBefore" | "since" | "before"} */ name) =>
-    label(null, `${words} (${ZONE})`, input({ ...field(name), type: "datetime-local" }));
+    label(null, `${words} (${ZONE})`, input({ ...field(name), value: local(fields[name]), type: "datetime-local" }));
   const hints = (/** @type {string} */ id, /** @type {(string | null)[]} */ values) =>
     datalist({ id }, [...new Set(values)].filter(Boolean).map((value) => option({ value })));
   return div(

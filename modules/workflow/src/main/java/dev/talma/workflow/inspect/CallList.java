@@ -3,8 +3,9 @@ package dev.talma.workflow.inspect;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.plumbing.SafeToString;
+import dev.talma.workflow.internal.model.Progress;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,13 @@ public record CallList(List<Line> lines, List<String> undone, int leftOut) {
   public record Status(String phase, String detail) {}
 
   /// @param isOpen whether a call without a result may still get one
-  static CallList of(StoreAdmin store, Timeline timeline, List<LiveStep> running, boolean isOpen) {
+  /// @param abandoned when the workflow was abandoned; empty if it was not
+  static CallList of(
+      StoreAdmin store,
+      Timeline timeline,
+      List<LiveStep> running,
+      boolean isOpen,
+      Optional<Instant> abandoned) {
     List<Line> lines = new ArrayList<>(new CallFolding(timeline, running, isOpen).lines());
     List<Integer> waiting =
         IntStream.range(0, lines.size())
@@ -51,27 +58,27 @@ public record CallList(List<Line> lines, List<String> undone, int leftOut) {
             .limit(MAX_CHILDREN_READ)
             .boxed()
             .toList();
-    Map<ActorId, Status> others = new HashMap<>();
-    Positions.heads(
+    Map<ActorId, Positions.Head> others =
+        Positions.heads(
             store,
-            waiting.stream().map(it -> lines.get(it).other.orElseThrow()).distinct().toList())
-        .forEach((other, head) ->
-            others.put(
-                other, new Status(head.state().phase().name(), head.state().status().detail())));
+            waiting.stream().map(it -> lines.get(it).other.orElseThrow()).distinct().toList());
     for (int place : waiting) {
       Line line = lines.get(place);
-      Optional<Status> status = line.other.map(others::get);
-      // A workflow does not hear of the end of another one that it has only started.
-      boolean isOver =
-          line.call.kind().equals("child")
-              && status.filter(it -> !WorkflowJson.isOpen(it.phase)).isPresent();
-      lines.set(
-          place,
-          new Line(
-              isOver ? line.call.withoutResult(CallFolding.STARTED) : line.call,
-              line.valueEntry,
-              line.other,
-              status));
+      Optional<Progress> other = line.other.map(others::get).map(Positions.Head::state);
+      Step call = line.call;
+      if (call.kind().equals("child")) {
+        // A workflow does not hear of the end of another one that it has only started.
+        if (abandoned
+            .filter(end -> other.filter(it -> wasOpenAt(it, end)).isPresent())
+            .isPresent()) {
+          call = call.abandonedAt(abandoned);
+        } else if (other.filter(it -> !it.isOpen()).isPresent()) {
+          call = call.withoutResult(CallFolding.STARTED);
+        }
+      }
+      Optional<Status> status =
+          other.map(it -> new Status(it.phase().name(), it.status().detail()));
+      lines.set(place, new Line(call, line.valueEntry, line.other, status));
     }
     List<String> undone =
         timeline.steps().stream()
@@ -79,6 +86,10 @@ public record CallList(List<Line> lines, List<String> undone, int leftOut) {
             .map(Step::name)
             .toList();
     return new CallList(lines, undone, 0);
+  }
+
+  private static boolean wasOpenAt(Progress workflow, Instant time) {
+    return workflow.isOpen() || workflow.ended().filter(it -> !it.isBefore(time)).isPresent();
   }
 
   /// {@return this list, with its first and last lines, and the beginnings of long values}

@@ -24,6 +24,12 @@ public record ParkedSignal(String messageClass, String id, String json, boolean 
         : Optional.empty();
   }
 
+  /// Whether a stored message is the cancellation of a workflow.
+  public static boolean isCancellation(String message) {
+    Map<String, String> values = JsonValues.of(message);
+    return "Cancel".equals(values.get("/type")) && values.containsKey("/isFromActor");
+  }
+
   /// {@return the signal in words, without its contents}
   public String words() {
     return "the signal %s with the id \"%s\"".formatted(messageClass, id);

@@ -6,8 +6,10 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.ExecutionStateParser;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import java.util.HashMap;
@@ -29,6 +31,9 @@ public record Remedy(String action, String step, String suffix) {
   /// lacks `start-over`, because the page adds that action itself.
   static final List<String> ACTIONS = List.of("retry", "fork", "skip-undo", "cancel", "abandon");
 
+  /// A count reads the journals of at most so many workflows, because each needs statements of its own.
+  private static final int MAX_JOURNALS = 100;
+
   /// {@return the actions that a workflow in a phase may take; all if the phase is empty}
   public static List<String> forPhase(Optional<String> phase) {
     return ACTIONS.stream()
@@ -45,10 +50,19 @@ public record Remedy(String action, String step, String suffix) {
   public static Map<String, Integer> countByAction(StoreAdmin store, List<StoreAdmin.Row> rows) {
     Map<ActorId, Progress> states = statesOf(store, rows, Set.of("retry", "start-over"));
     Map<String, Integer> counts = new HashMap<>();
-    for (StoreAdmin.Row row : rows) {
-      Stream.concat(ACTIONS.stream(), Stream.of("start-over"))
-          .filter(action -> canChange(action, row, states))
-          .forEach(action -> counts.merge(action, 1, Integer::sum));
+    for (String action : Stream.concat(ACTIONS.stream(), Stream.of("start-over")).toList()) {
+      var remedy = new Remedy(action, "", "");
+      List<StoreAdmin.Row> left =
+          remedy.withoutRejecting(
+              store, rows.stream().filter(it -> canChange(action, it, states)).toList());
+      long count =
+          left.stream()
+              .filter(
+                  it -> left.size() > MAX_JOURNALS || !remedy.needsConfirmation(store, it.actor()))
+              .count();
+      if (count > 0) {
+        counts.put(action, (int) count);
+      }
     }
     return counts;
   }
@@ -181,6 +195,35 @@ public record Remedy(String action, String step, String suffix) {
     Map<ActorId, Progress> states = statesOf(store, rows, Set.of(action));
     return rows.stream()
         .filter(row -> canChange(action, row, states) && !isOwnWork(row.actor(), states))
+        .toList();
+  }
+
+  /// {@return the [selected][#select] workflows, without those that are known to reject this action} Only
+  /// its journal says that a workflow has passed its point of no return, so a long list keeps such a one.
+  public List<StoreAdmin.Row> withoutRejecting(StoreAdmin store, List<StoreAdmin.Row> selected) {
+    if (!action.equals("cancel") && !action.equals("skip-undo")) {
+      return selected;
+    }
+    Map<ActorId, Positions.Head> heads =
+        Positions.heads(store, selected.stream().map(StoreAdmin.Row::actor).toList());
+    return selected.stream()
+        .filter(row -> {
+          Positions.Head head = heads.get(row.actor());
+          if (head == null) {
+            return true;
+          }
+          Optional<Call> undo =
+              head.state().pending().map(Pending::toCall).filter(it -> it.kind() == Call.Kind.UNDO);
+          if (action.equals("skip-undo")) {
+            return head.state().phase() == WorkflowStatus.Phase.STUCK
+                && undo.filter(it -> step.isEmpty() || it.name().equals(step)).isPresent();
+          }
+          return selected.size() > MAX_JOURNALS
+              ? undo.isEmpty()
+              : Inspection.read(store, row.actor()).stream()
+                  .flatMap(it -> it.offers().remedies().stream())
+                  .anyMatch(it -> it.action.equals(action));
+        })
         .toList();
   }
 

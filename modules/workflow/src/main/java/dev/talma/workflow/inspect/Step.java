@@ -127,11 +127,20 @@ public record Step(
         "abandoned",
         text(call.failure()),
         call.since(),
-        call.since()
-            .flatMap(from -> end.map(to -> Math.max(0, Duration.between(from, to).toMillis()))),
+        millis(call.since(), end),
         call.knownAttempts(),
         call.failure().flatMap(Failure::trace),
         keyOf(call));
+  }
+
+  /// {@return this call, which had no result when its workflow was abandoned}
+  Step abandonedAt(Optional<Instant> end) {
+    return new Step(
+        number, kind, name, "abandoned", value, begin, millis(begin, end), attempts, trace, key);
+  }
+
+  private static Optional<Long> millis(Optional<Instant> begin, Optional<Instant> end) {
+    return begin.flatMap(from -> end.map(to -> Math.max(0, Duration.between(from, to).toMillis())));
   }
 
   static Optional<String> keyOf(Pending call) {

@@ -77,6 +77,13 @@ public record Timeline(
           .findFirst()
           .ifPresentOrElse(it -> steps.set(it, steps.get(it).with(call)), () -> open.add(call));
     }
+    if (isWhole && state.phase() == WorkflowStatus.Phase.ABANDONED) {
+      // The state keeps only the parallel steps that have failed, and may lack their beginnings.
+      steps.replaceAll(it ->
+          it.kind().equals("async") && (it.outcome().equals("unknown") || isUntimed(it))
+              ? it.abandonedAt(state.ended())
+              : it);
+    }
     Extras parts = state.parts();
     return new Timeline(
         steps,
@@ -85,6 +92,10 @@ public record Timeline(
         parts.lineage().origin(),
         parts.lineage().fork().or(parts.lineage()::successor),
         parts.bug().flatMap(Failure::trace));
+  }
+
+  private static boolean isUntimed(Step step) {
+    return step.outcome().equals("abandoned") && step.millis().isEmpty();
   }
 
   /// {@return this timeline, with its first and last steps, and the beginnings of long values}

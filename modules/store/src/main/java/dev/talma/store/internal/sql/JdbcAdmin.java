@@ -188,6 +188,11 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
   }
 
   @Override
+  public List<StoredFailure> parkedAt(ActorId actor, int limit) {
+    return list("list parked work", session -> FailureRows.parkedAt(session, actor, limit));
+  }
+
+  @Override
   public List<StoredFailure> parkedAfter(String after, int limit) {
     Instant time = parked(after).map(StoredFailure::time).orElse(Instant.MIN);
     return list(

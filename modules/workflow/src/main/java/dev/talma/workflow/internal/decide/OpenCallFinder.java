@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Finds the calls of a workflow that may have had a side effect, and have no result yet. It has no effects.
+/// Finds the calls of a workflow that have begun, and have no result yet. It has no effects.
 record OpenCallFinder(WorkflowState state) {
   /// The journal has the start and the key of each further parallel step.
   private static final int MAX_CALLS = 20;
@@ -27,8 +27,12 @@ record OpenCallFinder(WorkflowState state) {
         state
             .progress()
             .pending()
-            .or(() -> state.frontier().call().map(this::firstAttempt))
-            .filter(it -> WITH_CODE.contains(it.toCall().kind()));
+            .or(() ->
+                state
+                    .frontier()
+                    .call()
+                    .filter(it -> WITH_CODE.contains(it.kind()))
+                    .map(this::firstAttempt));
     return Stream.concat(own.stream(), parallel).limit(MAX_CALLS).toList();
   }
 

@@ -38,6 +38,11 @@ public final class FailureRows {
           + " order by f.at, f.id limit ?";
   private static final String OF_ONE_OWNER =
       SELECT + "from talma_failure as f where f.type = ? and f.name = ? and " + PARKED;
+  private static final String AT_ONE_ACTOR =
+      SELECT
+          + "from talma_failure as f where (f.type = ? and f.name = ? or f.target_type = ? and f.target_name = ?) and "
+          + PARKED
+          + " order by f.at, f.id limit ?";
   private static final String ONE = SELECT + "from talma_failure as f where f.id = ? and " + PARKED;
   private static final String COUNT = "select count(*) from talma_failure as f where " + PARKED;
   private static final String DISCARD =
@@ -119,6 +124,22 @@ public final class FailureRows {
         row -> found.add(read(session.dialect, row)),
         owner.type(),
         ColumnText.write(owner.name()));
+    return found;
+  }
+
+  /// See `StoreAdmin.parkedAt`.
+  public static List<StoredFailure> parkedAt(JdbcSession session, ActorId actor, int limit)
+      throws SQLException {
+    List<StoredFailure> found = new ArrayList<>();
+    String name = ColumnText.write(actor.name());
+    session.read(
+        AT_ONE_ACTOR,
+        row -> found.add(read(session.dialect, row)),
+        actor.type(),
+        name,
+        actor.type(),
+        name,
+        limit);
     return found;
   }
 
