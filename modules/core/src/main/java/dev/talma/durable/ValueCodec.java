@@ -23,6 +23,13 @@ public interface ValueCodec<T> {
     return Optional.of(write(value)).filter(json -> json.length() <= maxLength);
   }
 
+  /// {@return a codec with the same format for the results of work that is done, such as a step} A
+  /// rejection cannot take back such work. So Talma's codecs accept a bean there that has a value in a
+  /// field which Jackson ignores. By default, this method returns this codec.
+  default ValueCodec<T> forResults() {
+    return this;
+  }
+
   /// {@return a value}
   ///
   /// @param json a result of [#write], maybe from an older version of the classes

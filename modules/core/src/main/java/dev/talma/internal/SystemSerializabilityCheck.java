@@ -86,10 +86,7 @@ public final class SystemSerializabilityCheck {
 
   private Optional<String> refusal(Type type, String place, boolean isStored) {
     try {
-      LossySerializationCheck.CODEC
-          .check(type, place, isStored)
-          .forEach(
-              it -> refusals.add("It is unclear whether to store a field of " + place + ". " + it));
+      refusals.addAll(LossySerializationCheck.CODEC.check(type, place, isStored));
       return Optional.empty();
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
       return Optional.of(String.valueOf(e.getMessage()));

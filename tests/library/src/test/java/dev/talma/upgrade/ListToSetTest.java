@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.format.json.ActorJsonCodec;
@@ -85,6 +87,46 @@ class ListToSetTest {
     deploys.overwrite(TWO_TEAS);
 
     assertEquals("Cart[items=[tea, jam]]", deploys.read(EMPTY));
+  }
+
+  private <E> List<E> emitAndRead(Class<E> events, E event) {
+    var type =
+        ActorType.statefulFrom(
+                "log",
+                Kiosks.Show.class,
+                Integer.class,
+                0,
+                (count, show, ctx) -> {
+                  ctx.emit(event);
+                  ctx.reply(show, "emitted");
+                  return count + 1;
+                })
+            .durable()
+            .withEvents(events);
+    try (var system = ActorSystem.create("shop", s -> s.withStore(store).withTypes(type))) {
+      system.actor(type, "ada").ask(new Kiosks.Show());
+      return system.events(type, events, "ada", 0, 1).stream().map(it -> it.value()).toList();
+    }
+  }
+
+  @Test
+  @Tag("CC-15")
+  void eventWithDuplicatesIsUnreadableAndStays() {
+    emitAndRead(WithList.Cart.class, TWO_TEAS);
+
+    String why =
+        assertThrows(UnreadableStateException.class, () -> emitAndRead(WithSet.Cart.class, EMPTY))
+            .getMessage();
+    assertTrue(why.contains("only 2 of the 3"), why);
+    assertEquals(List.of(TWO_TEAS), emitAndRead(WithList.Cart.class, TWO_TEAS));
+  }
+
+  @Test
+  @Tag("CC-15")
+  void eventWithoutDuplicatesOpens() {
+    emitAndRead(WithList.Cart.class, new WithList.Cart(List.of("tea")));
+
+    assertEquals(List.of(new WithSet.Cart(Set.of("tea"))), emitAndRead(WithSet.Cart.class, EMPTY));
   }
 
   private static JsonTranslator translator(Class<?> state) {

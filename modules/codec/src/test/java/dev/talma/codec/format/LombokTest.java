@@ -18,15 +18,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Stores beans that Lombok itself has generated. The test compiles them, so no other class needs it.
+/// The manual shows `Cart` and `Item`.
 @Tag("gate")
 class LombokTest {
   private static final String SOURCE =
       """
+      import com.fasterxml.jackson.annotation.JsonIgnore;
+      import dev.talma.codec.Stored;
       import java.time.Instant;
       import java.util.*;
       import lombok.*;
       import lombok.experimental.SuperBuilder;
+      import lombok.extern.jackson.Jacksonized;
       import tools.jackson.databind.annotation.*;
+
+      @Data
+      class Cart {
+        private List<Item> items = new ArrayList<>();
+        @JsonIgnore @Stored private String coupon; // stored, but not in your web API
+      }
+
+      @Value @Builder @Jacksonized
+      class Item {
+        String sku;
+        @Builder.Default UUID id = UUID.randomUUID();
+      }
 
       public class Shop {
         @Value @Builder @JsonDeserialize(builder = Line.LineBuilder.class)
@@ -44,10 +60,14 @@ class LombokTest {
           private String eMail;
           private Boolean isGift;
           private Money total;
+          private Cart cart;
           @Builder.Default private List<Line> lines = new ArrayList<>();
         }
         public static Object order() {
-          return Order.builder().createdAt(Instant.EPOCH).isDeleted(true).eMail("ada").isGift(true)
+          Cart cart = new Cart();
+          cart.setCoupon("spring");
+          cart.getItems().add(Item.builder().sku("jam").build());
+          return Order.builder().cart(cart).createdAt(Instant.EPOCH).isDeleted(true).eMail("ada").isGift(true)
               .total(new Money(80, "EUR")).lines(List.of(Line.builder().sku("tea").tag("hot").build())).build();
         }
       }
@@ -70,9 +90,11 @@ class LombokTest {
         String.join(
             File.pathSeparator,
             jarOf("lombok.Data"),
+            jarOf("dev.talma.codec.Stored"),
             jarOf("tools.jackson.databind.ObjectMapper"),
             jarOf("tools.jackson.core.JsonParser"),
             jarOf("com.fasterxml.jackson.annotation.JsonAlias"));
+    Files.writeString(folder.resolve("lombok.config"), "lombok.jacksonized.jacksonVersion += 3");
     Path source = Files.writeString(folder.resolve("Shop.java"), SOURCE);
     assertEquals(
         0,

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.codec.Converters;
 import dev.talma.codec.Stored;
+import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Rehearsal;
@@ -93,6 +96,27 @@ class StartChecksTest {
       for (String part : List.of("password", "@Stored", '"' + each.name() + '"')) {
         assertTrue(text.contains(part), text);
       }
+    }
+  }
+
+  public static class Subscription {
+    public List<ActorRef<String>> listeners;
+  }
+
+  @Test
+  @Tag("CC-8")
+  void beanWithAReferenceStopsTheStartOnlyIfItIsStored() {
+    Converters.useJackson();
+    try {
+      for (ActorType<?> each : typesThatStore(Subscription.class)) {
+        String text =
+            assertThrows(IllegalArgumentException.class, () -> start(each), each.name())
+                .getMessage();
+        assertTrue(text.matches("(?s).*Subscription.listeners.*into a record.*"), text);
+      }
+      start(type("local", Subscription.class, Subscription.class));
+    } finally {
+      JacksonSwitch.turnOff();
     }
   }
 

@@ -70,11 +70,15 @@ public final class OptionalLibraryReflection {
 
   /// {@return the fields with the data of an object, those of the superclasses last}
   public static List<Field> fields(Class<?> type) {
+    return instanceFields(type).filter(it -> !Modifier.isTransient(it.getModifiers())).toList();
+  }
+
+  /// As [#fields], with the `transient` fields.
+  static Stream<Field> instanceFields(Class<?> type) {
     return lineage(type)
         .flatMap(it -> Stream.of(it.getDeclaredFields()))
-        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-        .filter(it -> !it.isSynthetic() || !it.getName().contains("$"))
-        .toList();
+        .filter(it -> !Modifier.isStatic(it.getModifiers()))
+        .filter(it -> !it.isSynthetic() || !it.getName().contains("$"));
   }
 
   /// {@return a class and its superclasses, without `Object` and `Record`}

@@ -17,7 +17,7 @@ public final class UnsupportedTypeErrors {
   private static final String OR_JACKSON =
       ". To let Jackson convert it, call Converters.useJackson(), or set talma.jackson=true in Spring";
 
-  static final String REGISTER =
+  private static final String REGISTER =
       "For a class of a library, call Converters.register, for example with the library's own JSON as a String";
 
   private UnsupportedTypeErrors() {}
@@ -127,11 +127,6 @@ public final class UnsupportedTypeErrors {
       return "List, and keep it sorted, or as SortedSet if no two elements have the same priority";
     }
     return Queue.class.isAssignableFrom(type) ? "Queue or Deque" : "List";
-  }
-
-  /// {@return further sentences for a value that Jackson has failed to write}
-  static String insteadOfJackson(Class<?> type) {
-    return ". That converter is Jackson. " + converterOfSupertype(type).orElse(REGISTER);
   }
 
   /// {@return the advice for a class whose superclass or interface has a converter of the program}

@@ -19,6 +19,7 @@ import java.time.DateTimeException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the readers for the values of one peer. Each reader converts one type of the peer to one
@@ -177,7 +178,11 @@ public final class ValueReaderFactory {
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
         ValueReader reader =
             of(type instanceof WireType.Converted it ? it.substitute() : type, substitute);
-        yield from -> conversion.fromSubstitute(reader.read(from));
+        if (!conversion.isJson) {
+          yield from -> conversion.fromSubstitute(reader.read(from));
+        }
+        UnaryOperator<String> completed = InitialValues.forMessages(conversion);
+        yield from -> conversion.fromSubstitute(completed.apply((String) reader.read(from)));
       }
       case JavaType _ when type instanceof WireType.Converted(_, WireType their) -> of(their, java);
       case PlainType(Scalar kind, _) when type instanceof Plain(Scalar their) -> plain(their, kind);

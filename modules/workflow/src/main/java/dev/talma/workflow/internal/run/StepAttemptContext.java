@@ -58,7 +58,7 @@ public final class StepAttemptContext {
   }
 
   public <C> void checkpoint(ValueType<C> type, C value) {
-    store(Optional.of(step.key()), converted(() -> workflow.codecs().write(type, value)));
+    store(Optional.of(step.key()), converted(() -> workflow.codecs().writeResult(type, value)));
   }
 
   boolean isOf(WorkflowRef<?, ?> other) {

@@ -97,7 +97,8 @@ public final class SqlSteps {
 
   private static <T> String jsonOf(T result, ValueCodec<T> codec) {
     try {
-      return WorkflowCodecs.checked(result.getClass().getName(), codec.write(result)).json();
+      return WorkflowCodecs.checked(result.getClass().getName(), codec.forResults().write(result))
+          .json();
     } catch (IllegalArgumentException unstorable) {
       throw new Misuse("The result of the code cannot be stored. " + unstorable.getMessage());
     }

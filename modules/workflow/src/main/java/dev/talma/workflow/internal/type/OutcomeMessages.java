@@ -60,7 +60,7 @@ public record OutcomeMessages<R>(WorkflowRef<?, R> workflow) {
         Optional<R> result =
             end.result().map(value -> codecs.read(workflow.type().result(), value));
         var outcome = new Outcome<>(workflow.name(), end.status(), result);
-        String json = codecs.write(workflow.type().outcome(), outcome).json();
+        String json = codecs.writeResult(workflow.type().outcome(), outcome).json();
         yield translator.readMessage(starter.before() + json + starter.after());
       }
     };

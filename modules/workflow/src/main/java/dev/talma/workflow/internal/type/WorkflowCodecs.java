@@ -33,6 +33,11 @@ public record WorkflowCodecs(Storage storage, ActorType<?> owner) {
     return bounded(type.name(), of(type), value);
   }
 
+  /// As [#write(ValueType, Object)], for a value that a workflow has made, and so follows its effects.
+  public <T> Encoded writeResult(ValueType<T> type, T value) {
+    return bounded(type.name(), of(type).forResults(), value);
+  }
+
   /// Stops at the limit, because the JSON of a huge value could fill the heap.
   public static <T> Encoded bounded(String type, ValueCodec<T> codec, T value) {
     return new Encoded(type, codec.writeUpTo(value, LONGEST).orElseThrow(() -> tooLong(type)));

@@ -1,0 +1,132 @@
+package dev.talma.codec.format.types;
+
+import dev.talma.codec.Stored;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Chooses the one line that repairs a bean. Only a failed check asks, so a wrong guess rejects nothing.
+/// No advice may make stored data unreadable, as the removal of a time's pattern would.
+final class BeanAdvice {
+  static final String LINK = ". See docs/reference/classes.md#jackson";
+
+  private static final String JACKSON = "com.fasterxml.jackson.annotation.";
+
+  private BeanAdvice() {}
+
+  /// {@return the message for a value that Jackson has failed to write or to read}
+  static String forFailure(Class<?> type, RuntimeException failure) {
+    return "Jackson cannot convert a %s: %s. %s%s"
+        .formatted(
+            type.getName(),
+            String.valueOf(failure.getMessage()).lines().findFirst().orElse(""),
+            UnsupportedTypeErrors.converterOfSupertype(type)
+                .orElse(
+                    "Correct the value or its class. For a class of a library, call Converters.register"),
+            LINK);
+  }
+
+  /// {@return the advice for a class that Jackson cannot create}
+  static String forCreator(Class<?> type) {
+    String name = type.getSimpleName();
+    if (!JacksonBridge.isBean(type)) {
+      return "Declare another type, or call Converters.register for " + name;
+    }
+    if (Modifier.isAbstract(type.getModifiers())) {
+      return "Write @JsonTypeInfo and @JsonSubTypes before " + name;
+    }
+    if (builder(type).isEmpty()) {
+      return "Give %s a constructor without parameters, as with @NoArgsConstructor(force = true), or a @JsonCreator"
+          .formatted(name);
+    }
+    // The annotation of one version of Jackson means nothing to the other.
+    return Stream.of(type.getAnnotations())
+            .anyMatch(it -> it.annotationType().getSimpleName().equals("JsonDeserialize"))
+        ? "Write lombok.jacksonized.jacksonVersion += %d into lombok.config"
+            .formatted(JacksonBridge.version())
+        : "Write @Jacksonized before " + name;
+  }
+
+  /// {@return the advice for a field whose value has not come back}
+  ///
+  /// @param isEmpty whether the value is null, zero or empty
+  static String forField(Field field, boolean isEmpty) {
+    String name = field.getName();
+    if (isListedAsIgnored(field)
+        || (!field.isAnnotationPresent(Stored.class)
+            && (IgnoredFields.isIgnored(field)
+                || JacksonReadabilityCheck.isHidden(field)
+                || element(field, "JsonProperty", "access")
+                    .anyMatch(it -> it.endsWith("_ONLY"))))) {
+      return forIgnored(field);
+    }
+    if (Modifier.isFinal(field.getModifiers()) && isMissingInBuilder(field)) {
+      return "Write @Builder.Default before the field " + name;
+    }
+    if (element(field, "JsonInclude", "value")
+        .findFirst()
+        .filter(it -> !it.equals("ALWAYS"))
+        .filter(it -> isEmpty || it.equals("NON_DEFAULT"))
+        .isPresent()) {
+      return "Write @JsonInclude(ALWAYS) before the field " + name;
+    }
+    return "Let the getter, the setter and the constructor keep the value of " + name;
+  }
+
+  /// {@return the advice for a field that Jackson does not write, or does not read}
+  static String forIgnored(Field field) {
+    return isListedAsIgnored(field)
+        ? "Take %s out of @JsonIgnoreProperties, and write @Stored %s before the field"
+            .formatted(
+                field.getName(),
+                allowsGetters(field) ? "@JsonProperty(access = READ_ONLY)" : "@JsonIgnore")
+        : "Write @Stored before the field %s, or make it transient if it is no data"
+            .formatted(field.getName());
+  }
+
+  static boolean hasPattern(Field field) {
+    return element(field, "JsonFormat", "pattern").anyMatch(it -> !it.isEmpty());
+  }
+
+  private static boolean isListedAsIgnored(Field field) {
+    return OptionalLibraryReflection.annotation(
+            field.getDeclaringClass(), JACKSON + "JsonIgnoreProperties")
+        .stream()
+        .flatMap(it -> Stream.of((String[]) OptionalLibraryReflection.element(it, "value")))
+        .anyMatch(field.getName()::equals);
+  }
+
+  private static boolean allowsGetters(Field field) {
+    return element(field, "JsonIgnoreProperties", "allowGetters").anyMatch("true"::equals);
+  }
+
+  private static boolean isMissingInBuilder(Field field) {
+    return builder(field.getDeclaringClass())
+        .filter(builder ->
+            Stream.of(builder.getReturnType().getMethods())
+                .noneMatch(it -> it.getName().equals(field.getName())))
+        .isPresent();
+  }
+
+  /// {@return the static method `builder()` of a class}
+  static Optional<Method> builder(Class<?> type) {
+    return Stream.of(type.getDeclaredMethods())
+        .filter(it -> it.getName().equals("builder") && it.getParameterCount() == 0)
+        .filter(it -> Modifier.isStatic(it.getModifiers()))
+        .findFirst();
+  }
+
+  /// {@return the values of an element of Jackson's annotation at a field, its getter and its class}
+  private static Stream<String> element(Field field, String annotation, String element) {
+    return Stream.<Optional<? extends AnnotatedElement>>of(
+            Optional.of(field),
+            OptionalLibraryReflection.getter(field),
+            Optional.of(field.getDeclaringClass()))
+        .<AnnotatedElement>flatMap(Optional::stream)
+        .flatMap(it -> OptionalLibraryReflection.annotation(it, JACKSON + annotation).stream())
+        .map(it -> OptionalLibraryReflection.element(it, element).toString());
+  }
+}

@@ -1,0 +1,37 @@
+package dev.talma.codec.format.types;
+
+import dev.talma.codec.Stored;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The fields of a class that must come back from Jackson's text. Only the program's declarations take a
+/// field out, as `transient` does.
+///
+/// @param compared the fields that must come back
+/// @param inner the fields that count only if the class's own `equals` sees a difference. They are the
+///   private fields of a value with a format of its own, such as its cached hash
+/// @param ignored the fields of `compared` that Jackson does not see, or was told to ignore
+/// @param mayCompute whether the text of such an object can have a computed property, also in a field
+///   that is not compared
+record BeanFields(List<Field> compared, List<Field> inner, Set<Field> ignored, boolean mayCompute) {
+
+  /// @param data the fields with data
+  static BeanFields of(Class<?> type, List<Field> data, boolean hasOwnFormat) {
+    List<Field> inner = data.stream().filter(it -> hasOwnFormat && isIgnored(it)).toList();
+    List<Field> compared = data.stream().filter(it -> !inner.contains(it)).toList();
+    return new BeanFields(
+        compared,
+        inner,
+        compared.stream().filter(BeanFields::isIgnored).collect(Collectors.toSet()),
+        BeanMixIns.hasComputedGetter(type)
+            || OptionalLibraryReflection.instanceFields(type)
+                .anyMatch(it -> !compared.contains(it) && !it.getType().isPrimitive()));
+  }
+
+  private static boolean isIgnored(Field field) {
+    return !field.isAnnotationPresent(Stored.class)
+        && (IgnoredFields.isIgnored(field) || JacksonReadabilityCheck.isHidden(field));
+  }
+}
