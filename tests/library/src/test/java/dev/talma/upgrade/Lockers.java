@@ -39,6 +39,12 @@ final class Lockers {
     }
   }
 
+  interface Retyped {
+    class Fee {
+      public boolean cents;
+    }
+  }
+
   interface First {
     record Tenant(String name) {}
   }

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.AskException;
+import dev.talma.codec.Converters;
+import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.testkit.Await;
 import dev.talma.upgrade.Subscriptions.Bill;
 import dev.talma.upgrade.Subscriptions.Price;
@@ -40,6 +43,9 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     ZONE_IN_TIMEOUT(Damage.in("talma_timer", "message", "Berlin", "Paris")),
     SORTED_LOOP(Damage.in("talma_entry", "tag", "inOrder ", "lost ")),
     REPEATED_CALL(Damage.in("talma_entry", "tag", " attempt 2", " lost 2")),
+    TYPE_OF_PROPERTY(
+        Damage.in("talma_schema", "body", "Fee types cents as int", "Fee lost")
+            .where("type = 'locker-fee'")),
     SECOND_HASH(inHash("\"lost\":")),
     VALUE_OF_SECOND_HASH(inHash("\"converted\":\"0\",\"lost\":")),
     TYPED_FIELD(Damage.inException("code:typed", "code:lost")),
@@ -76,6 +82,7 @@ class ReleasedFormat11Test extends ReleasedDatabase {
           case ZONE_IN_TIMEOUT -> this::timeoutComesWithItsZone;
           case SORTED_LOOP -> this::loopStaysSorted;
           case REPEATED_CALL -> this::replayGetsTheReplyToTheRepeatedCall;
+          case TYPE_OF_PROPERTY -> this::numberOfABeanIsNotReadAsAnotherType;
           case SECOND_HASH, VALUE_OF_SECOND_HASH ->
               this::onlyAPlainAskWithTheSameConvertedValueGetsTheFirstReply;
           case TYPED_FIELD, CLASS_OF_VALUE, PARTS_OF_VALUE, IGNORED_FIELD ->
@@ -135,6 +142,23 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     assertArrayEquals(new Object[] {7L, null, new Refunds.Refund("tea")}, denied.arguments);
     assertEquals(Map.of("days", List.of(30)), denied.details);
     assertNull(denied.card);
+  }
+
+  /// Jackson would read the stored 120 as true.
+  @Test
+  @Tag("gate")
+  void numberOfABeanIsNotReadAsAnotherType() {
+    Converters.useJackson();
+    try {
+      var fees =
+          Lockers.showing("locker-fee", Lockers.Retyped.Fee.class, new Lockers.Retyped.Fee());
+      startAfter(MINUTE, fees);
+      var failure =
+          assertThrows(AskException.class, () -> system.actor(fees, "1").ask(new Kiosks.Show()));
+      assertTrue(String.valueOf(failure.getMessage()).contains("another type"), failure::toString);
+    } finally {
+      JacksonSwitch.turnOff();
+    }
   }
 
   private String resultOf(String name) {
