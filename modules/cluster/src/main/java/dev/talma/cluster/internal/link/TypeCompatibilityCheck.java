@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorType;
 import dev.talma.cluster.NodeId;
+import dev.talma.codec.format.types.ProtocolAlignment;
 import dev.talma.codec.format.wire.PeerCodec;
 import dev.talma.plumbing.LogOnce;
 import java.lang.reflect.Type;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares the actor types of this node with the actor types of another node when the two nodes
 /// connect, and logs the differences. A node does not join a cluster if actors would lose their
@@ -51,6 +53,15 @@ public final class TypeCompatibilityCheck {
         own.kinds().stream().collect(Collectors.toMap(PeerTypeCatalog.Kind::type, kind -> kind));
   }
 
+  /// {@return the two protocols of each actor type that this node and another node have}
+  public List<ProtocolAlignment> protocols(PeerTypeCatalog catalog) {
+    return catalog.kinds().stream()
+        .flatMap(theirs ->
+            Stream.ofNullable(kinds.get(theirs.type()))
+                .map(ours -> new ProtocolAlignment(ours.protocol(), theirs.protocol())))
+        .toList();
+  }
+
   /// {@return the differences between this node and another node}
   public List<Mismatch> compare(NodeId peer, PeerTypeCatalog catalog, PeerCodec codec) {
     List<Mismatch> all = new ArrayList<>();
@@ -76,7 +87,7 @@ public final class TypeCompatibilityCheck {
       String peer,
       PeerCodec codec,
       List<Mismatch> all) {
-    if (!ours.protocol().equals(theirs.protocol())) {
+    if (!codec.matches(new ProtocolAlignment(ours.protocol(), theirs.protocol()))) {
       String why =
           differ("protocol", ours.type(), ours.protocol(), theirs.protocol(), peer)
               + ". Such nodes cannot be in one cluster. Start the wrong node with the protocol of the"

@@ -166,7 +166,7 @@ final class PeerLinkRegistry implements SessionListener {
   private Contact createLink(Session session) {
     NodeId peer = session.peer();
     PeerTypeCatalog catalog = PeerTypeCatalog.read(session.handshakeData());
-    PeerCodec codec = schema.peer(catalog.table(), peer.name());
+    PeerCodec codec = schema.peer(catalog.table(), peer.name(), typeCheck.protocols(catalog));
     PeerLink link =
         linkFactory.apply(new ReliableChannel(peer, session.resumeState().id(), limits), codec);
     InboundFrameExecutor executor =

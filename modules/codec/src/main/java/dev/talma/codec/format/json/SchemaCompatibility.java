@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares an older schema with the present classes, and finds stored data that these classes
 /// cannot read. The rules are the same as between two nodes (see [TypeCompatibility]), with two
@@ -40,6 +41,7 @@ import java.util.stream.Collectors;
 /// - The type of a field may change from `T` to `Optional<T>`.
 final class SchemaCompatibility {
   private static final String STATE = "The state";
+  private static final String PROTOCOL = "The type of the messages";
 
   private final Map<String, JsonNode> stored;
   private final Subject subject;
@@ -82,10 +84,10 @@ final class SchemaCompatibility {
   ///
   /// @param schema the older schema, which [ActorTypeStoredSchema] has created
   /// @param state the present type of the state; empty if there is none
-  /// @param messages the present type of the messages
+  /// @param messages the present type of the schema's messages; empty if they were all removed
   /// @throws MalformedException if the older schema is invalid
   static Optional<String> problem(
-      JsonNode schema, Optional<JavaType> state, JavaType messages, Visitor visitor) {
+      JsonNode schema, Optional<JavaType> state, Optional<JavaType> messages, Visitor visitor) {
     Map<String, JsonNode> all = fields(schema);
     Map<String, JsonNode> types = fields(get(all, ActorTypeStoredSchema.TYPES));
     JsonNode storedState = all.get(ActorTypeStoredSchema.STATE);
@@ -95,8 +97,9 @@ final class SchemaCompatibility {
             : new SchemaCompatibility(types, Subject.STATE, Set.of(), visitor)
                 .find(storedState, state.get(), STATE);
     return problem.or(() ->
-        new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), visitor)
-            .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, "The type of the messages"));
+        messages.flatMap(it ->
+            new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), visitor)
+                .find(get(all, ActorTypeStoredSchema.MESSAGES), it, PROTOCOL)));
   }
 
   /// {@return a sentence that names a class or enum constant which the messages of an older schema
@@ -109,7 +112,7 @@ final class SchemaCompatibility {
             : Set.of();
     return new SchemaCompatibility(
             fields(get(all, ActorTypeStoredSchema.TYPES)), Subject.REMOVALS, declared, Visitor.NONE)
-        .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, "The type of the messages");
+        .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, PROTOCOL);
   }
 
   private static Set<String> removedFrom(LocalTypeDescriptor descriptor) {
@@ -148,7 +151,7 @@ final class SchemaCompatibility {
                   value instanceof OptionalType ? differ(was, is, what) : find(was, value, what));
       case RefType(Class<?> protocol) ->
           part(was, ActorTypeStoredSchema.ACTOR)
-                  .filter(new Text(TypeNormalizer.simple(TypeNormalizer.name(protocol)))::equals)
+                  .filter(name -> isNameOrPartOf(protocol, name))
                   .isPresent()
               ? Optional.empty()
               : differ(was, is, what);
@@ -166,6 +169,14 @@ final class SchemaCompatibility {
               ? compareNamedType(name, fields(get(stored, name)), descriptor, what)
               : differ(was, is, what);
     };
+  }
+
+  /// The protocol of a reference may have [grown][GrownProtocol] from one of its parts.
+  private static boolean isNameOrPartOf(Class<?> protocol, JsonNode name) {
+    return name.equals(new Text(simple(TypeNormalizer.name(protocol))))
+        || (protocol.isSealed()
+            && Stream.of(protocol.getPermittedSubclasses())
+                .anyMatch(it -> it.isRecord() && isNameOrPartOf(it, name)));
   }
 
   /// The key of a map must not become an Optional, because a map with Optional keys has another
@@ -196,6 +207,21 @@ final class SchemaCompatibility {
           constants(name, texts(get(was, ActorTypeStoredSchema.CONSTANTS)), constants);
       case LocalUnion union when was.containsKey(ActorTypeStoredSchema.PARTS) ->
           parts(name, texts(get(was, ActorTypeStoredSchema.PARTS)), union);
+      case LocalUnion union when was.containsKey(ActorTypeStoredSchema.FIELDS) ->
+          Optional.of(
+              "%s is stored as the record %s and is the sealed interface %s now. %s"
+                  .formatted(
+                      what,
+                      simple(name),
+                      simple(union.name),
+                      what.equals(PROTOCOL)
+                          ? "Write @KnownAs(\"%s\") before the part that replaces the record"
+                              .formatted(simple(name))
+                          : remedy(what)));
+      case LocalRecord record when was.containsKey(ActorTypeStoredSchema.PARTS) ->
+          Optional.of(
+              "%s is stored as the sealed interface %s and is the record %s now. %s"
+                  .formatted(what, simple(name), simple(record.name), remedy(what)));
       default -> differ(new Text(name), new NamedType(descriptor), what);
     };
   }
@@ -295,8 +321,13 @@ final class SchemaCompatibility {
             + words(was)
             + " and is of type "
             + words(is)
-            + " now. Give it its former type again, or "
-            + (what.equals(STATE) ? "give the actor type another name" : "another name"));
+            + " now. "
+            + remedy(what));
+  }
+
+  private static String remedy(String what) {
+    return "Give it its former type again, or "
+        + (what.equals(STATE) ? "give the actor type another name" : "another name");
   }
 
   // --- words
