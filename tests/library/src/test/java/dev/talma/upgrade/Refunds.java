@@ -20,6 +20,13 @@ import java.util.Map;
 final class Refunds {
   record Refund(String item) implements Request<Refund, Done> {}
 
+  /// The protocol of a later version.
+  sealed interface Desk {
+    record Refund(String item) implements Desk, Request<Desk, Done> {}
+
+    record Count() implements Desk, Request<Desk, Integer> {}
+  }
+
   interface ErrorCode {}
 
   enum Reason implements ErrorCode {

@@ -1,6 +1,7 @@
 package dev.talma.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.codec.Converters;
 import dev.talma.codec.format.types.JacksonSwitch;
@@ -46,6 +48,9 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     TYPE_OF_PROPERTY(
         Damage.in("talma_schema", "body", "Fee types cents as int", "Fee lost")
             .where("type = 'locker-fee'")),
+    RECORD_MAY_GROW(
+        Damage.in("talma_schema", "body", "messages of other classes", "lost")
+            .where("type = 'refund'")),
     SECOND_HASH(inHash("\"lost\":")),
     VALUE_OF_SECOND_HASH(inHash("\"converted\":\"0\",\"lost\":")),
     TYPED_FIELD(Damage.inException("code:typed", "code:lost")),
@@ -83,6 +88,7 @@ class ReleasedFormat11Test extends ReleasedDatabase {
           case SORTED_LOOP -> this::loopStaysSorted;
           case REPEATED_CALL -> this::replayGetsTheReplyToTheRepeatedCall;
           case TYPE_OF_PROPERTY -> this::numberOfABeanIsNotReadAsAnotherType;
+          case RECORD_MAY_GROW -> this::protocolOfOneRecordGrows;
           case SECOND_HASH, VALUE_OF_SECOND_HASH ->
               this::onlyAPlainAskWithTheSameConvertedValueGetsTheFirstReply;
           case TYPED_FIELD, CLASS_OF_VALUE, PARTS_OF_VALUE, IGNORED_FIELD ->
@@ -142,6 +148,25 @@ class ReleasedFormat11Test extends ReleasedDatabase {
     assertArrayEquals(new Object[] {7L, null, new Refunds.Refund("tea")}, denied.arguments);
     assertEquals(Map.of("days", List.of(30)), denied.details);
     assertNull(denied.card);
+  }
+
+  @Test
+  @Tag("gate")
+  void protocolOfOneRecordGrows() {
+    var desks =
+        ActorType.statefulFrom(
+                "refund",
+                Refunds.Desk.class,
+                Integer.class,
+                0,
+                (count, message, ctx) -> {
+                  ctx.reply((Refunds.Desk.Count) message, count);
+                  return count;
+                })
+            .durable();
+    startAfter(MINUTE, desks);
+    assertEquals(
+        0, assertDoesNotThrow(() -> system.actor(desks, "ada").ask(new Refunds.Desk.Count())));
   }
 
   /// Jackson would read the stored 120 as true.
