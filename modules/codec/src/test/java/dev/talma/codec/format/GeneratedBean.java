@@ -141,7 +141,7 @@ record GeneratedBean(
         }
         return bean;
       } catch (ReflectiveOperationException e) {
-        throw new AssertionError(e);
+        throw new LinkageError(e.getMessage(), e);
       }
     }
 
@@ -163,7 +163,7 @@ record GeneratedBean(
           each.setAccessible(true);
           all.put(each.getName(), String.valueOf(each.get(bean)));
         } catch (IllegalAccessException e) {
-          throw new AssertionError(e);
+          throw new LinkageError(e.getMessage(), e);
         }
       }
     }
@@ -225,7 +225,7 @@ record GeneratedBean(
       URL place = Class.forName(name).getProtectionDomain().getCodeSource().getLocation();
       return Path.of(place.toURI()).toString();
     } catch (ClassNotFoundException | java.net.URISyntaxException e) {
-      throw new AssertionError(e);
+      throw new LinkageError(e.getMessage(), e);
     }
   }
 
@@ -234,7 +234,7 @@ record GeneratedBean(
     try {
       return loader.loadClass(name + "$" + simpleName);
     } catch (ClassNotFoundException e) {
-      throw new AssertionError(e);
+      throw new LinkageError(e.getMessage(), e);
     }
   }
 
