@@ -1,6 +1,7 @@
 package dev.talma;
 
 import dev.talma.internal.HandoffDelay;
+import dev.talma.plumbing.RejectedCalls;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
@@ -50,7 +51,8 @@ public sealed interface TaskResult<R> {
   /// @param <R> the type of the value
   static <R> TaskResult<R> of(Callable<? extends R> work) {
     try {
-      return new Success<>(Objects.requireNonNull(work.call(), "the result of the work"));
+      return new Success<>(
+          Objects.requireNonNull(RejectedCalls.around(work::call), "the result of the work"));
     } catch (Exception e) {
       return new Failure<>(ExitReason.crashed(e));
     }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The rejections that have come out of `call` and `callOnce` during one message, one attempt of a step, or
+/// The rejections that have come out of `call` and `callOnce` during one message, one task, one attempt of a step, or
 /// one run of a workflow's function. If one of them passes that code, it is a [RequestFailedException] again.
 ///
 /// For example, a teller debits one wallet, and the second wallet throws `Frozen`. If that were the teller's
@@ -62,7 +62,8 @@ public final class RejectedCalls {
 
   /// {@return the result of code that is no message} If the rejection of one of its calls passes, this
   /// method throws what an ask would have thrown.
-  public static <T> T around(ScopedValue.CallableOp<T, Throwable> code) throws Throwable {
+  public static <T extends @Nullable Object, X extends Throwable> T around(
+      ScopedValue.CallableOp<T, X> code) throws X {
     var calls = new RejectedCalls();
     try {
       return ScopedValue.where(CURRENT, calls).call(code);
@@ -80,7 +81,30 @@ public final class RejectedCalls {
     return all.stream()
         .filter(it -> it.refersTo(thrown))
         .findFirst()
-        .map(it -> new RequestFailedException(it.failure, thrown));
+        .map(it -> new RequestFailedException(it.failure, thrown))
+        .or(() -> failureOnAnyThread(thrown));
+  }
+
+  /// As [#failureOf], for a call on another thread, as in a stream with `Gatherers.mapConcurrent`. The
+  /// frames of the caller show that call. They prove nothing for a constant, which its own actor throws again.
+  public static Optional<RequestFailedException> failureOnAnyThread(Throwable thrown) {
+    if (!thrown.getClass().isAnnotationPresent(Rejection.class)) {
+      return Optional.empty();
+    }
+    List<StackTraceElement> frames = List.of(thrown.getStackTrace());
+    List<StackTraceElement> ofActor = frames.stream().takeWhile(it -> !isOfCall(it)).toList();
+    boolean isMadeForOneRequest =
+        ofActor.isEmpty() // a stored answer
+            || (ofActor.stream().anyMatch(it -> it.getClassName().startsWith("dev.talma.internal."))
+                && ofActor.stream().noneMatch(it -> it.getMethodName().endsWith("clinit>")));
+    return ofActor.size() < frames.size() && isMadeForOneRequest
+        ? Optional.of(new RequestFailedException("Another actor has rejected a call", thrown))
+        : Optional.empty();
+  }
+
+  private static boolean isOfCall(StackTraceElement frame) {
+    return frame.getClassName().equals(RejectedCalls.class.getName())
+        && frame.getMethodName().equals("unwrapping");
   }
 
   private void add(Throwable rejection, RequestFailedException failure) {
@@ -94,11 +118,9 @@ public final class RejectedCalls {
   /// Appends the frames of the caller to those of the actor. They replace the frames of an earlier caller,
   /// because a constant exception has many callers.
   private static void showCaller(Throwable rejection) {
-    String marker = RejectedCalls.class.getName();
     rejection.setStackTrace(
         Stream.concat(
-                Stream.of(rejection.getStackTrace())
-                    .takeWhile(frame -> !frame.getClassName().equals(marker)),
+                Stream.of(rejection.getStackTrace()).takeWhile(frame -> !isOfCall(frame)),
                 Stream.of(new Throwable().getStackTrace()).skip(1))
             .toArray(StackTraceElement[]::new));
   }

@@ -11,12 +11,14 @@ import dev.talma.ActorRef;
 import dev.talma.Done;
 import dev.talma.Handler;
 import dev.talma.Rejection;
+import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
 import dev.talma.testkit.TestSystem;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +111,39 @@ class CallTest {
     var crash = assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
     assertInstanceOf(
         Frozen.class, assertInstanceOf(RequestFailedException.class, crash.getCause()).getCause());
+  }
+
+  @Test
+  void rejectionOfACallOnAnotherThreadCrashesTheActorThatLetsItPass() {
+    ActorRef<Pay> wallet = spawn((_, _) -> freeze());
+    ActorRef<Pay> teller =
+        spawn((pay, ctx) ->
+            ctx.reply(
+                pay,
+                Stream.of(pay)
+                    .gather(Gatherers.mapConcurrent(2, wallet::call))
+                    .toList()
+                    .getFirst()));
+    assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+  }
+
+  @Test
+  void rejectionOfACallInBackgroundWorkIsNoAnswerOfTheActor() {
+    ActorRef<Pay> wallet = throwing(constant);
+    ActorRef<Pay> teller =
+        spawn((pay, ctx) -> {
+          if (pay.calls) {
+            ReplyTo<Done> asker = ctx.deferReply(pay);
+            ctx.<Done>async(
+                () -> wallet.call(pay),
+                result -> {
+                  asker.complete(result);
+                  return new Pay(false);
+                });
+          }
+        });
+    var failed = assertThrows(RequestFailedException.class, () -> teller.call(new Pay(true)));
+    assertInstanceOf(RequestFailedException.class, failed.getCause());
   }
 
   @Test

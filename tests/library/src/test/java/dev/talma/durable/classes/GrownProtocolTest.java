@@ -107,8 +107,8 @@ class GrownProtocolTest {
       return system.actor(type, name).ask(add.apply(points));
     }
 
-    int addOnce(ActorSystem system, String id, int points) {
-      return system.actor(type, "ada").askOnce(id, add.apply(points));
+    int addOnce(ActorSystem system, String name, String id, int points) {
+      return system.actor(type, name).askOnce(id, add.apply(points));
     }
 
     int spend(ActorSystem system, String name, int points) {
@@ -157,22 +157,22 @@ class GrownProtocolTest {
     run(
         OLD,
         system -> {
-          assertEquals(1, OLD.addOnce(system, "old", 1));
+          assertEquals(1, OLD.addOnce(system, "ada", "old", 1));
           assertEquals(1, OLD.add(system, "ada", LATER + 10));
         });
     run(
         next,
         system -> {
           system.advanceThrough(DAY.multipliedBy(2));
-          assertEquals(1, next.addOnce(system, "old", 1));
-          assertEquals(31, next.addOnce(system, "new", 20));
+          assertEquals(1, next.addOnce(system, "ada", "old", 1));
+          assertEquals(31, next.addOnce(system, "ada", "new", 20));
           assertEquals(31, next.add(system, "ada", LATER + 100));
         });
     run(
         OLD,
         system -> {
           system.advanceThrough(DAY.multipliedBy(2));
-          assertEquals(31, OLD.addOnce(system, "new", 20));
+          assertEquals(31, OLD.addOnce(system, "ada", "new", 20));
           assertEquals(131, OLD.add(system, "ada", 0));
           assertEquals(0, system.parkedWork().count());
         });
@@ -269,6 +269,12 @@ class GrownProtocolTest {
       Cluster fresh = cluster.add(node -> node.withTypes(next.type));
       names.forEach(name -> assertEquals(11, next.add(fresh, name, 1)));
       names.forEach(name -> assertEquals(12, OLD.add(old, name, 1)));
+      for (String name : names) {
+        assertEquals(12, OLD.addOnce(old, name, "old", 0));
+        assertEquals(12, next.addOnce(fresh, name, "old", 0));
+        assertEquals(12, next.addOnce(fresh, name, "new", 0));
+        assertEquals(12, OLD.addOnce(old, name, "new", 0));
+      }
       String onOld =
           names.stream()
               .filter(name -> old.owner(OLD.type, name).orElseThrow().id().equals(old.id()))

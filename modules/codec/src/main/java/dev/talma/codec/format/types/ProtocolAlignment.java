@@ -18,9 +18,12 @@ import org.jspecify.annotations.Nullable;
 /// @param ours the name of an actor type's protocol on this node
 /// @param theirs the name of that protocol on the other node
 public record ProtocolAlignment(String ours, String theirs) {
-  /// {@return the other node's table with this node's names; empty unless one protocol has grown from the
-  /// other}
-  public Optional<TypeTable> apply(TypeTable own, TypeTable other) {
+  /// @param table the other node's table with this node's names
+  /// @param record this node's name of the record that is a whole protocol on one of the nodes
+  public record Result(TypeTable table, String record) {}
+
+  /// {@return empty unless one protocol has grown from the other}
+  public Optional<Result> apply(TypeTable own, TypeTable other) {
     Map<String, String> names = new HashMap<>();
     if (find(own, ours) instanceof OfUnion union && find(other, theirs) instanceof OfRecord) {
       partOf(own, union, theirs).ifPresent(part -> names.put(theirs, part));
@@ -34,8 +37,15 @@ public record ProtocolAlignment(String ours, String theirs) {
     if (names.isEmpty() || !names.entrySet().stream().allMatch(it -> isFree(it, own, other))) {
       return Optional.empty();
     }
-    return Optional.of(
-        new TypeTable(other.descriptors().stream().map(it -> renamed(it, names)).toList()));
+    String record = find(own, ours) instanceof OfRecord ? ours : names.getOrDefault(theirs, theirs);
+    for (TypeDescriptor each : other.descriptors()) { // such as the envelope of an askOnce
+      String envelope = each.name().replace("<" + theirs + ">", "<" + ours + ">");
+      if (find(own, each.name()) == null && find(other, envelope) == null) {
+        names.putIfAbsent(each.name(), envelope);
+      }
+    }
+    var table = new TypeTable(other.descriptors().stream().map(it -> renamed(it, names)).toList());
+    return Optional.of(new Result(table, record));
   }
 
   /// Whether no other class has one of the two names, as the record of a second actor type may.

@@ -213,7 +213,22 @@ public final class ValueReaderFactory {
           ? union(union)
           : from -> byNumber[number].read(from);
     }
-    return byNumber[number];
+    return theirs.descriptor(number) instanceof TypeDescriptor.OfUnion
+        ? onlyPart(descriptor)
+        : byNumber[number];
+  }
+
+  /// Reads the peer's sealed protocol, which is [still one record][ProtocolAlignment] on this node.
+  private ValueReader onlyPart(LocalTypeDescriptor record) {
+    return from -> {
+      int number = from.in.varint();
+      ValueReader reader = byNumber(number);
+      String name = theirs.descriptor(number).name();
+      if (!name.equals(record.name)) {
+        throw new MalformedException(name + " is no " + record.name + " on this node");
+      }
+      return reader.read(from);
+    };
   }
 
   private static ValueReader plain(Scalar their, Scalar kind) {
