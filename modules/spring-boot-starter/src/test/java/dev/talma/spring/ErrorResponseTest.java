@@ -64,7 +64,7 @@ class ErrorResponseTest {
         buy,
         switch (buy.how) {
           case "problem" -> soldOut(Map.of("tea", List.of(7L)));
-          case "unsendable" -> soldOut(new StringBuilder("none"));
+          case "unsendable" -> soldOut(new Object());
           default -> new ResponseStatusException(HttpStatusCode.valueOf(499), "gone");
         });
     return state;

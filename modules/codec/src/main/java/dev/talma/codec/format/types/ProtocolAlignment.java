@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param ours the name of an actor type's protocol on this node
 /// @param theirs the name of that protocol on the other node
 public record ProtocolAlignment(String ours, String theirs) {
+  /// What this node makes of the other node's types.
+  ///
   /// @param table the other node's table with this node's names
   /// @param record this node's name of the record that is a whole protocol on one of the nodes
   public record Result(TypeTable table, String record) {}
