@@ -24,7 +24,7 @@ public class MarkableEnvelope extends Envelope {
           target.system.shutdown.losses.onDown(target, down);
         }
       }
-    } else if (isSendOfThread()) {
+    } else if (isSendOfThread() && firstReceiver(target) == target) {
       target.system.shutdown.losses.onSendOfThread(target);
     } else if (!(this instanceof AskEnvelope || this instanceof WithCause)) {
       isLate = work.createsLate();

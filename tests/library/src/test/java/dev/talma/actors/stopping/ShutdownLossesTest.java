@@ -21,6 +21,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -161,6 +162,37 @@ class ShutdownLossesTest {
     system.spawn(withCleanUp(style, () -> system.actor(METER, "hall").send(new Add())));
     system.close();
     assertEquals(Optional.of("1"), stored());
+  }
+
+  @Test
+  @Tag("CL-2")
+  void batchOfACleanUpPassesTwoNewNamedActors() {
+    var formatters =
+        ActorType.of(
+            "formatter",
+            String.class,
+            () -> Style.HANDLER.<String>of((_, _) -> system.actor(METER, "hall").send(new Add())));
+    system.spawn(withCleanUp(Style.HANDLER, () -> system.actor(formatters, "1").send("row")));
+    system.close();
+    assertEquals(Optional.of("1"), stored());
+  }
+
+  @Test
+  @Tag("CL-8")
+  void batchOfACleanUpIsLostInAKillBehindAnotherActor() {
+    var begun = new CompletableFuture<Boolean>();
+    ActorRef<String> writer =
+        system.spawn(
+            "writer",
+            Style.HANDLER.of((_, _) -> {
+              begun.complete(true);
+              hang();
+            }));
+    ActorRef<String> formatter = system.spawn(Style.HANDLER.of((row, _) -> writer.send(row)));
+    system.spawn(withCleanUp(Style.HANDLER, () -> List.of("a", "b").forEach(formatter::send)));
+    beginClose();
+    assertTrue(begun.join());
+    assertEquals("/writer", killAtItsTimeout(writer));
   }
 
   @ParameterizedTest
