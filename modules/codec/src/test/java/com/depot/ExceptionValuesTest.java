@@ -35,10 +35,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import lombok.Getter;
-import lombok.RequiredArgsConstructor;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,13 +65,14 @@ class ExceptionValuesTest {
 
   record Sku(String code) {}
 
-  @Getter
-  @RequiredArgsConstructor
   static final class Holds extends RuntimeException {
     private final Object value;
+
+    Holds(Object value) {
+      this.value = value;
+    }
   }
 
-  @Getter
   static final class Business extends RuntimeException {
     private final ErrorCode code = OrderError.GONE;
     private final ErrorCode[] others = {OrderError.NOT_FOUND};
@@ -81,15 +81,18 @@ class ExceptionValuesTest {
     private final HashMap<String, String> notes = new HashMap<>(Map.of("a", "b"));
   }
 
-  @Getter
   static final class Declined extends RuntimeException {
     @JsonIgnore private final String card = String.valueOf(4711);
     @JsonIgnore private final int pin = Integer.parseInt("4711");
     @JsonIgnore private final Thread thread = Thread.currentThread();
     @JsonIgnore @Stored private final String bank = String.valueOf(12);
 
-    @Getter(onMethod_ = @JsonIgnore)
     private final Object token = Long.valueOf(4711);
+
+    @JsonIgnore
+    public Object getToken() {
+      return token;
+    }
   }
 
   @BeforeAll
@@ -102,7 +105,7 @@ class ExceptionValuesTest {
   }
 
   private static Object copyOfValue(Object value) {
-    return assertInstanceOf(Holds.class, copy(new Holds(value))).getValue();
+    return assertInstanceOf(Holds.class, copy(new Holds(value))).value;
   }
 
   static Stream<Holds> exactValues() {
@@ -141,9 +144,9 @@ class ExceptionValuesTest {
   @ParameterizedTest
   @MethodSource("exactValues")
   void valueComesBackWithItsClass(Holds thrown) {
-    Object copy = copyOfValue(thrown.getValue());
-    assertArrayEquals(new Object[] {thrown.getValue()}, new Object[] {copy});
-    assertEquals(thrown.getValue().getClass(), copy.getClass());
+    Object copy = copyOfValue(thrown.value);
+    assertArrayEquals(new Object[] {thrown.value}, new Object[] {copy});
+    assertEquals(thrown.value.getClass(), copy.getClass());
   }
 
   @Test
@@ -190,19 +193,44 @@ class ExceptionValuesTest {
   void fieldsWithInterfacesKeepTheirValues() {
     var original = new Business();
     var copy = assertInstanceOf(Business.class, copy(original));
-    assertSame(OrderError.GONE, copy.getCode());
-    assertArrayEquals(original.getOthers(), copy.getOthers());
-    assertEquals(7L, copy.getId());
-    assertEquals(original.getStock(), copy.getStock());
-    assertEquals(original.getNotes(), copy.getNotes());
+    assertSame(OrderError.GONE, copy.code);
+    assertArrayEquals(original.others, copy.others);
+    assertEquals(7L, copy.id);
+    assertEquals(original.stock, copy.stock);
+    assertEquals(original.notes, copy.notes);
   }
 
   /// Jackson accepts both declared types.
-  @Getter
-  @RequiredArgsConstructor
   static final class Detailed extends RuntimeException {
     private final Object id;
     private final Map<String, Object> details;
+
+    Detailed(Object id, Map<String, Object> details) {
+      this.id = id;
+      this.details = details;
+    }
+  }
+
+  static final class NotFound extends RuntimeException {
+    private final Class<?> kind;
+
+    NotFound(Class<?> kind) {
+      this.kind = kind;
+    }
+  }
+
+  @Test
+  void jacksonLoadsNoClassForAFieldAndKeepsAnUnusualMap() {
+    Converters.useJackson();
+    try {
+      assertEquals(
+          Line.class, assertInstanceOf(NotFound.class, copy(new NotFound(Line.class))).kind);
+      assertInstanceOf(RemoteCause.class, copy(new NotFound(Undeclared.class)));
+      var sorted = new Detailed("7", new ConcurrentSkipListMap<>(Map.of("item", "tea")));
+      assertEquals(sorted.details, assertInstanceOf(Detailed.class, copy(sorted)).details);
+    } finally {
+      JacksonSwitch.turnOff();
+    }
   }
 
   @Test
@@ -211,8 +239,8 @@ class ExceptionValuesTest {
     try {
       for (Object id : List.of(7L, "7", OrderError.GONE, new Line("tea", 7), Set.of(7), 0.5f)) {
         var copy = assertInstanceOf(Detailed.class, copy(new Detailed(id, Map.of("id", id))));
-        assertEquals(id, copy.getId());
-        assertEquals(Map.of("id", id), copy.getDetails());
+        assertEquals(id, copy.id);
+        assertEquals(Map.of("id", id), copy.details);
       }
       var changed = new Detailed("7", Map.of("id", new Undeclared(7)));
       assertInstanceOf(RemoteCause.class, copy(changed));
@@ -231,10 +259,10 @@ class ExceptionValuesTest {
   void ignoredFieldIsNotStored() {
     assertFalse(StoredExceptions.write(new Declined()).contains("4711"));
     var copy = assertInstanceOf(Declined.class, copy(new Declined()));
-    assertNull(copy.getCard());
-    assertNull(copy.getThread());
+    assertNull(copy.card);
+    assertNull(copy.thread);
     assertNull(copy.getToken());
-    assertEquals(0, copy.getPin());
-    assertEquals("12", copy.getBank());
+    assertEquals(0, copy.pin);
+    assertEquals("12", copy.bank);
   }
 }

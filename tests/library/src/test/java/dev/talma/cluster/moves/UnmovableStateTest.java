@@ -82,6 +82,23 @@ class UnmovableStateTest {
             return tally;
           });
 
+  private static final ActorType<Do> BOOKS =
+      ActorType.stateful(
+          "book",
+          Do.class,
+          Book.class,
+          () -> new Book(new TreeSet<>()),
+          (book, message, ctx) -> {
+            ctx.reply(message, book.prices.toString());
+            if (message.what.equals("reverse")) {
+              return new Book(reversed());
+            }
+            book.prices.add(message.what);
+            return book;
+          });
+
+  record Book(SortedSet<String> prices) {}
+
   record Tally(Map<String, List<Long>> counts) {}
 
   private static LoggedErrors log;
@@ -94,7 +111,7 @@ class UnmovableStateTest {
         DevelopmentCluster.start(
             1,
             node ->
-                node.withTypes(BOARDS, BORN_UNMOVABLE, PLAIN, CASE_INSENSITIVE)
+                node.withTypes(BOARDS, BORN_UNMOVABLE, PLAIN, CASE_INSENSITIVE, BOOKS)
                     .withSystem(system -> system.withAskTimeout(PATIENCE)));
   }
 
@@ -182,6 +199,14 @@ class UnmovableStateTest {
     ActorRef<Do> board = cluster.node(0).actor(BORN_UNMOVABLE, "1");
     assertTrue(failure(board, "read").contains("sorted by a comparator"));
     assertEquals("[repair]", board.ask(new Do("repair")));
+  }
+
+  @Test
+  void sortedSetOfSimpleValuesMayChangeButNotGetAComparator() {
+    ActorRef<Do> book = cluster.node(0).actor(BOOKS, "1");
+    assertEquals("[]", book.ask(new Do("a")));
+    assertTrue(failure(book, "reverse").contains("field prices of"));
+    assertEquals("[a]", book.ask(new Do("b")));
   }
 
   @Test

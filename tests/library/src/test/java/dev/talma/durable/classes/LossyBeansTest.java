@@ -10,6 +10,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Rehearsal;
@@ -18,6 +19,7 @@ import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +51,16 @@ class LossyBeansTest {
   public static class Receipt {
     public long cents;
     @JsonIgnore public String rawResponse;
+  }
+
+  /// What Lombok makes of `@JsonIgnore @Getter(lazy = true)`.
+  public static class LazyCart {
+    public long cents = 30;
+    @JsonIgnore private final AtomicReference<Object> total = new AtomicReference<>();
+
+    public long getTotal() {
+      return (long) total.updateAndGet(known -> known == null ? cents : known);
+    }
   }
 
   sealed interface Till {}
@@ -130,5 +142,17 @@ class LossyBeansTest {
     assertEquals(1, report.exitCode());
     assertEquals(2, report.findings().size(), report::toString);
     assertTrue(report.toString().contains("Charge.id"), report::toString);
+  }
+
+  @Test
+  @Tag("CC-13")
+  void ignoredLazyGetterIsNoData() {
+    var carts =
+        ActorType.stateful("cart", Till.class, LazyCart.class, LazyCart::new, (it, _, _) -> it)
+            .durable();
+    JsonTranslator json = JsonTranslator.of(carts, null);
+    var cart = new LazyCart();
+    assertEquals(30, cart.getTotal());
+    assertEquals("{\"cents\":30}", json.writeState(cart));
   }
 }

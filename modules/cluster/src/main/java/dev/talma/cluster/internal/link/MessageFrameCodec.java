@@ -249,7 +249,7 @@ public final class MessageFrameCodec {
           out.u8(STATE);
           target(out, target);
           out.u8(moved ? 1 : 0);
-          link.codec().write(state, out, link.refCodec());
+          link.codec().writeState(state, null, out, link.refCodec());
         });
   }
 
@@ -264,7 +264,7 @@ public final class MessageFrameCodec {
           out.u8(GENERIC_STATE);
           target(out, target);
           out.u8(moved ? 1 : 0);
-          link.codec().write(state, type, out, link.refCodec());
+          link.codec().writeState(state, type, out, link.refCodec());
         });
   }
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Writes and reads one field of an exception. The name of its entry says which form the value has.
@@ -49,6 +50,10 @@ final class ExceptionField {
   }
 
   private static ActorJsonCodec.@Nullable Kind converterOf(Field field) {
+    if (field.getType() != Class.class
+        && field.getGenericType().getTypeName().matches(".*java\\.lang\\.Class\\b.*")) {
+      return null; // Jackson would load any class that an element names
+    }
     try {
       return ActorJsonCodec.ofValue(field.getGenericType(), "field " + field.getName());
     } catch (IllegalArgumentException unsupported) {
@@ -72,22 +77,29 @@ final class ExceptionField {
     } else if (holdsException) {
       throw misfit("has an exception that is not its cause");
     }
-    Optional<String> json = writeAsDeclared(value, maxLength);
-    return json.isPresent()
-        ? Map.entry(key, json.get())
-        : Map.entry(key + TYPED, writeTyped(value, maxLength));
+    // Jackson accepts a Map<String, Object>, but reads its Long 7 as an Integer.
+    Optional<String> json = writeAsDeclared(value, maxLength, SameValues::test);
+    if (json.isPresent()) {
+      return Map.entry(key, json.get());
+    }
+    try {
+      return Map.entry(key + TYPED, writeTyped(value, maxLength));
+    } catch (Misfit untyped) { // such as the program's own class of maps
+      return Map.entry(
+          key, writeAsDeclared(value, maxLength, Object::equals).orElseThrow(() -> untyped));
+    }
   }
 
-  /// {@return empty if the value does not come back that way} Jackson accepts a `Map<String, Object>`,
-  /// but reads its `Long` 7 as an `Integer`.
-  private Optional<String> writeAsDeclared(Object value, int maxLength) throws Misfit {
+  /// {@return empty if the value does not come back that way}
+  private Optional<String> writeAsDeclared(
+      Object value, int maxLength, BiPredicate<Object, Object> isSame) throws Misfit {
     if (declared == null) {
       return Optional.empty();
     }
     try {
       String json = declared.writeUpTo(value, maxLength).orElseThrow(ExceptionField::tooLong);
       return Optional.of(json)
-          .filter(_ -> !declared.usesJackson() || SameValues.test(value, declared.read(json)));
+          .filter(_ -> !declared.usesJackson() || isSame.test(value, declared.read(json)));
     } catch (RuntimeException unwritable) {
       return Optional.empty();
     }
@@ -121,6 +133,11 @@ final class ExceptionField {
         return null;
       } else if (holdsException && json.equals(CAUSE) && parts.cause() != null) {
         return parts.cause();
+      } else if (field.getType() == Class.class) { // Jackson would load any class
+        String name = json.replace("\"", "");
+        return DeclaredClasses.find(name)
+            .or(() -> ApplicationExceptions.findEnum(name))
+            .orElseThrow(() -> misfit("names a class that the program has not declared"));
       }
       return Objects.requireNonNull(declared).read(json);
     } catch (RuntimeException unreadable) { // its text may quote the value

@@ -1,28 +1,23 @@
 package dev.talma.codec.format.wire;
 
 import dev.talma.ActorRef;
+import dev.talma.codec.format.copy.Alteration;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.Copiers;
 import dev.talma.codec.format.copy.RoundTripDifferences;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.JavaType;
-import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalTypeDescriptor;
-import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.RefCodec;
-import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.plumbing.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +31,7 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   private final Type type;
   private final JavaType declared;
   private final boolean canFail;
+  private final boolean needsOnlyOrder;
   private final Copier copier;
 
   /// Null until the first copy, because a durable type needs none.
@@ -44,28 +40,9 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   public RoundTripSimulator(Type type) {
     this.type = type;
     this.declared = new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the state");
-    this.canFail = canFail(declared, new HashSet<>());
+    this.canFail = FragileParts.areIn(declared);
+    this.needsOnlyOrder = canFail && !FragileParts.canChangeInPlace(declared);
     this.copier = Copiers.ofWhole(declared);
-  }
-
-  private static boolean canFail(JavaType type, Set<LocalTypeDescriptor> seen) {
-    return switch (type) {
-      case JavaType.CollectionType(JavaType.CollectionKind kind, JavaType element) ->
-          kind == JavaType.CollectionKind.SORTED_SET
-              || kind == JavaType.CollectionKind.QUEUE
-              || canFail(element, seen);
-      case JavaType.MapType(JavaType.MapKind kind, JavaType key, JavaType value) ->
-          kind == JavaType.MapKind.SORTED || canFail(key, seen) || canFail(value, seen);
-      case JavaType.ArrayType(_, JavaType element) -> canFail(element, seen);
-      case JavaType.OptionalType(_, JavaType value) -> canFail(value, seen);
-      case JavaType.ConvertedType(SubstituteConversion conversion, _) -> conversion.isOfProgram();
-      case JavaType.NamedType(LocalRecord record) ->
-          seen.add(record) && record.components().stream().anyMatch(it -> canFail(it.type(), seen));
-      case JavaType.NamedType(LocalUnion union) ->
-          seen.add(union)
-              && union.members().stream().anyMatch(it -> canFail(new JavaType.NamedType(it), seen));
-      case JavaType.PlainType _, JavaType.RefType _, JavaType.NamedType _ -> false;
-    };
   }
 
   @Override
@@ -89,15 +66,28 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   @Override
   public Object snapshot(Object value) {
     return attempt(() -> {
+      if (needsOnlyOrder) {
+        FragileParts.checkOrder(declared, value, "the state");
+        return value;
+      }
       var _ = write(value, new SameReferences());
-      return Objects.requireNonNull(copier.copy(value, null, new Copier.Pass()));
+      var pass = new Copier.Pass();
+      Object copy = Objects.requireNonNull(copier.copy(value, null, pass));
+      pass.alterations()
+          .forEach((at, actual) -> {
+            if (at.alteration() == Alteration.NO_COMPARATOR
+                || at.alteration() == Alteration.NO_PRIORITIES) {
+              throw new UnwritableException(at.describe(actual));
+            }
+          });
+      return copy;
     });
   }
 
   @Override
   public boolean isUnchanged(Object value, Object snapshot) {
     try {
-      return copier.isSame(value, snapshot);
+      return needsOnlyOrder ? value == snapshot : copier.isSame(value, snapshot);
     } catch (UnwritableException | MalformedException _) {
       return false; // the snapshot could be written
     }
