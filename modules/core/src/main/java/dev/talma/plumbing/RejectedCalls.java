@@ -95,11 +95,17 @@ public final class RejectedCalls {
     List<StackTraceElement> ofActor = frames.stream().takeWhile(it -> !isOfCall(it)).toList();
     boolean isMadeForOneRequest =
         ofActor.isEmpty() // a stored answer
-            || (ofActor.stream().anyMatch(it -> it.getClassName().startsWith("dev.talma.internal."))
+            || (ofActor.stream().anyMatch(RejectedCalls::isOfMessage)
                 && ofActor.stream().noneMatch(it -> it.getMethodName().endsWith("clinit>")));
     return ofActor.size() < frames.size() && isMadeForOneRequest
         ? Optional.of(new RequestFailedException("Another actor has rejected a call", thrown))
         : Optional.empty();
+  }
+
+  /// An exception in a field of a handler, or in a variable of a loop, has no such frame.
+  private static boolean isOfMessage(StackTraceElement frame) {
+    return frame.getClassName().equals("dev.talma.internal.HandlerCell")
+        && frame.getMethodName().equals("callHandler");
   }
 
   private static boolean isOfCall(StackTraceElement frame) {

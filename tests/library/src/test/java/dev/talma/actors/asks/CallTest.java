@@ -147,6 +147,21 @@ class CallTest {
   }
 
   @Test
+  void actorMayThrowTheRejectionInItsFieldAgain() {
+    ActorRef<Pay> wallet =
+        system.spawn(
+            Actor.<Pay>handler(() -> {
+              var frozen = new Frozen();
+              return (_, _) -> {
+                throw frozen;
+              };
+            }));
+    assertSame(
+        assertThrows(Frozen.class, () -> wallet.call(new Pay(false))),
+        assertThrows(Frozen.class, () -> wallet.call(new Pay(false))));
+  }
+
+  @Test
   void constantIsTheActorsOwnRejectionInALaterMessage() {
     ActorRef<Pay> wallet = throwing(constant);
     ActorRef<Pay> teller =
