@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `call` throws a rejection as itself. The test of paths has it in each style, and on other nodes.
-@Tag("A-8")
 class CallTest {
   @Rejection
   static final class Frozen extends RuntimeException {
@@ -66,6 +65,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void stackTraceShowsTheActorAndThenTheCaller() {
     ActorRef<Pay> wallet = spawn((_, _) -> freeze());
     List<String> methods = methodsOf(assertThrows(Frozen.class, () -> wallet.call(new Pay(false))));
@@ -74,6 +74,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void stackTraceOfAConstantDoesNotGrow() {
     ActorRef<Pay> wallet = throwing(constant);
     List<Integer> depths =
@@ -86,6 +87,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void otherFailuresAreThoseOfAnAsk() {
     for (ActorRef<Pay> wallet :
         List.of(
@@ -98,6 +100,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void firstOfManyRejectionsCrashesTheActorThatLetsItPass() {
     ActorRef<Pay> wallet = spawn((_, _) -> freeze());
     ActorRef<Pay> teller =
@@ -114,6 +117,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void rejectionOfACallOnAnotherThreadCrashesTheActorThatLetsItPass() {
     ActorRef<Pay> wallet = spawn((_, _) -> freeze());
     ActorRef<Pay> teller =
@@ -128,6 +132,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void rejectionOfACallInBackgroundWorkIsNoAnswerOfTheActor() {
     ActorRef<Pay> wallet = throwing(constant);
     ActorRef<Pay> teller =
@@ -147,6 +152,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void actorMayThrowTheRejectionInItsFieldAgain() {
     ActorRef<Pay> wallet =
         system.spawn(
@@ -162,6 +168,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void constantIsTheActorsOwnRejectionInALaterMessage() {
     ActorRef<Pay> wallet = throwing(constant);
     ActorRef<Pay> teller =
@@ -176,6 +183,7 @@ class CallTest {
   }
 
   @Test
+  @Tag("A-8")
   void actorMayPassTheRejectionOnWithFail() {
     ActorRef<Pay> wallet = throwing(constant);
     ActorRef<Pay> teller =

@@ -293,14 +293,14 @@ class OperatorActionsTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("V-25")
+  @Tag("V-26")
   void dialogAndNoticeAgreeWithTheDeadLettersForEachSupervision(Place place) {
     start();
     tryAll(place);
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void dialogAndNoticeAgreeWithTheDeadLettersOnAnotherNode() {
     var _ = startCluster();
     Stream.of(Place.values()).forEach(this::tryAll);
@@ -371,7 +371,7 @@ class OperatorActionsTest {
   // --- one actor
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void stopOfAnActorThatWaitsForItsRestartLosesAllItsMessages() {
     start();
     Supervision slow = Restart.always().backoff(Backoff.fixed(Duration.ofHours(1)));
@@ -386,7 +386,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void stopIsUnderWayUntilTheEndAndCountsTheMessagesThatCameAfterIt() {
     start();
     ActorRef<String> feed = system.spawn("feed", worker.supervised(Restart.always()));
@@ -404,7 +404,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void killIsUnderWayWhileCodeThatIgnoresInterruptsRuns() {
     start();
     ActorRef<String> mailer = system.actor(types.get(name(Place.NAMED, Kind.NONE)), "j");
@@ -431,7 +431,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void loopThatCatchesTheInterruptAndReturnsLosesItsMessages() {
     start();
     Actor<String> loop =
@@ -454,7 +454,7 @@ class OperatorActionsTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("V-25")
+  @Tag("V-26")
   void killNamesAndCountsTheSiblingsThatTheSupervisorRestarts(Strategy strategy) {
     start();
     var atOnce = new Shutdown.Within(Duration.ofMillis(1));
@@ -494,7 +494,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void stopNamesAndCountsTheChildrenButNoBystander() {
     start();
     system.spawn("parent", parentOf(Map.of("kid", worker.stopTimeout(Duration.ofMillis(1)))));
@@ -509,7 +509,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void interruptNamesAndCountsWhatAnEscalationEnds() {
     start();
     system.spawn(
@@ -539,7 +539,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void killIsUnderWayUntilAChainOfLinkedActorsHasEnded() {
     start();
     ActorRef<String> first = system.spawn("first", worker);
@@ -559,7 +559,7 @@ class OperatorActionsTest {
   }
 
   @Test
-  @Tag("V-25")
+  @Tag("V-26")
   void linkedActorOfAnotherNodeIsNamedAsNotCounted() {
     Cluster other = startCluster().node(0);
     ActorRef<String> peer = other.spawn("peer", worker);

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /// In a cluster, a message fails if it leaves a state in memory that cannot move. The test of paths has the
 /// cases with beans, servers and machines.
-@Tag("C-84")
 class UnmovableStateTest {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -165,6 +164,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void newStateFailsItsMessageAlthoughTheHandlerHasReplied() {
     ActorRef<Do> board = board("replaced");
     String why = failure(board, "replace");
@@ -173,6 +173,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void eachChangeInPlaceIsTakenBack() {
     ActorRef<Do> board = board("spoiled");
     for (String what : List.of("spoil", "spoil", "spoil and throw")) {
@@ -183,6 +184,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void crashWithAMovableStateKeepsItsReplyAndItsChange() {
     ActorRef<Do> board = board("crashed");
     assertEquals("[a, throw]", board.ask(new Do("throw")));
@@ -190,11 +192,13 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void actorThatEndsNeedsNoMovableState() {
     assertEquals("[a, spoil and stop]", board("ended").ask(new Do("spoil and stop")));
   }
 
   @Test
+  @Tag("C-84")
   void initialStateThatCannotMoveConfirmsNothingUntilItIsRepaired() {
     ActorRef<Do> board = cluster.node(0).actor(BORN_UNMOVABLE, "1");
     assertTrue(failure(board, "read").contains("sorted by a comparator"));
@@ -202,6 +206,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void sortedSetOfSimpleValuesMayChangeButNotGetAComparator() {
     ActorRef<Do> book = cluster.node(0).actor(BOOKS, "1");
     assertEquals("[]", book.ask(new Do("a")));
@@ -210,12 +215,14 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void plainMapThatBeginsWithAComparatorIsChecked() {
     String why = failure(cluster.node(0).actor(CASE_INSENSITIVE, "1"), "a");
     assertTrue(why.contains("sorted by a comparator"), why);
   }
 
   @Test
+  @Tag("C-84")
   void replyLeavesBeforeTheHandlerAsksItsAsker() throws Exception {
     ActorRef<Do> board = board("asking");
     var answered = new CompletableFuture<String>();
@@ -239,6 +246,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void laterMessageToTheAskerDoesNotOvertakeTheReply() throws Exception {
     ActorRef<Do> board = board("sending");
     var first = new CompletableFuture<String>();
@@ -261,6 +269,7 @@ class UnmovableStateTest {
   }
 
   @Test
+  @Tag("C-84")
   void replyOfAnActorWithPlainCollectionsLeavesAtOnce() {
     try {
       assertEquals("ok", cluster.node(0).actor(PLAIN, "1").ask(new Do("a"), PATIENCE.dividedBy(2)));

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A protocol of one record becomes a sealed interface, in a deploy and in its rollback.
-@Tag("CC-20")
 class GrownProtocolTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -153,6 +152,7 @@ class GrownProtocolTest {
 
   @ParameterizedTest
   @MethodSource("grown")
+  @Tag("CC-18")
   void eachVersionContinuesTheRemindersAndIdsOfTheOther(Version<?> next) {
     run(
         OLD,
@@ -180,6 +180,7 @@ class GrownProtocolTest {
 
   @ParameterizedTest
   @MethodSource("grown")
+  @Tag("CC-18")
   void oldVersionParksANewMessageForTheNextDeploy(Version<?> next) {
     run(OLD, system -> assertEquals(50, OLD.add(system, "ada", 50)));
     run(next, system -> assertEquals(50, next.spend(system, "ada", LATER + 5)));
@@ -201,6 +202,7 @@ class GrownProtocolTest {
   }
 
   @Test
+  @Tag("CC-18")
   void interfaceNeedsTheRecordAtFirstAndMayLoseItLater() {
     var without =
         new Version<>(WithoutPoints.class, WithoutPoints.Spend::new, WithoutPoints.Spend::new);
@@ -216,6 +218,7 @@ class GrownProtocolTest {
   }
 
   @Test
+  @Tag("CC-18")
   void storeThatOnlyAnEarlierReleaseHasUsedNeedsADeployWithTheRecord() {
     String marked = JsonTranslator.of(OLD.type, null).schema();
     String unmarked =
@@ -227,6 +230,7 @@ class GrownProtocolTest {
   }
 
   @Test
+  @Tag("CC-18")
   void recordWithAFieldTypeKeepsItsRemindersAndCannotGrow() {
     var typed = new Version<>(Typed.class, n -> new Typed("n" + n), n -> new Typed("n" + n));
     run(
@@ -243,6 +247,7 @@ class GrownProtocolTest {
 
   @ParameterizedTest
   @MethodSource("grown")
+  @Tag("CC-18")
   void schemaFileAcceptsTheChange(Version<?> next, @TempDir Path folder) throws IOException {
     Path file = folder.resolve("schema.json");
     SchemaFile.check(file, OLD.type);
@@ -254,6 +259,7 @@ class GrownProtocolTest {
   @ParameterizedTest
   @MethodSource("grown")
   @Tag("gate")
+  @Tag("CC-18")
   void bothVersionsShareACluster(Version<?> next) {
     List<String> names = IntStream.range(0, 20).mapToObj(i -> "n" + i).toList();
     try (var _ = new LoggedErrors();

@@ -69,7 +69,12 @@ record CheckedBeanWriter(
     if (tolerated == null) {
       throw failure;
     }
-    boolean _ = check(tolerated).compareAll(value, read.apply(text), name);
+    // No release has accepted a result whose getter changes it, so it may lose only ignored fields.
+    Consumer<String> rejecting =
+        _ -> {
+          throw failure;
+        };
+    boolean _ = check(rejecting).compareAll(value, read.apply(text), name);
     return text;
   }
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers the questions of a [LiveActor] about where an end spreads, and how far it has come. As for
 /// the [ActorInspector], the actor does no work for this.
-final class EndInspector {
-  private EndInspector() {}
+final class ActorEndInspector {
+  private ActorEndInspector() {}
 
   static List<AbstractActorRef<?>> links(ActorCell<?> cell) {
     DeathWatchSubscribers told = cell.relationsIfAny();
