@@ -57,6 +57,10 @@ final class Shop implements AutoCloseable {
   private final ActorType<String> carts =
       ActorType.statefulFrom("cart", String.class, Integer.class, 0, this::sell).durable();
 
+  /// Approves the order that a message names.
+  final ActorType<String> hooks =
+      ActorType.statefulFrom("hook", String.class, Integer.class, 0, this::approve).durable();
+
   final ActorSystem system;
   final StoreAdmin store;
 
@@ -79,6 +83,7 @@ final class Shop implements AutoCloseable {
                         shipments.actors(),
                         ledgers,
                         carts,
+                        hooks,
                         report,
                         dock.actors()));
     store = stored.admin().orElseThrow();
@@ -111,6 +116,11 @@ final class Shop implements AutoCloseable {
 
   private static Integer book(Integer sales, String item, Context<String> ctx) {
     throw new IllegalStateException("no price for " + item);
+  }
+
+  private Integer approve(Integer calls, String order, Context<String> ctx) {
+    orders.deliver(ctx, order, "hook-7", new Approved("ada", List.of()));
+    return calls + 1;
   }
 
   private Integer sell(Integer items, String item, Context<String> ctx) {

@@ -132,18 +132,7 @@ class StoredOutcomesBrowserTest extends OperatorDesk {
   @Test
   void parkedWorkIsAtItsActorInTheSearchAndBehindAFilter() throws IOException {
     shop.start("done", "short");
-    ActorType<String> hooks =
-        ActorType.statefulFrom(
-                "hook",
-                String.class,
-                Integer.class,
-                0,
-                (calls, order, ctx) -> {
-                  shop.orders.deliver(ctx, order, "hook-7", new Shop.Approved("ada", List.of()));
-                  return calls + 1;
-                })
-            .durable();
-    shop.system.actor(hooks, "bank").send("done");
+    shop.system.actor(shop.hooks, "bank").send("done");
     Await.until("the signal is parked", SOON, () -> shop.store.parkedAfter("", 9).size() == 1);
     shop.parkSales(IntStream.range(0, 18).mapToObj(i -> "item" + i).toList());
     shop.await("done", Phase.DONE);
@@ -196,25 +185,25 @@ class StoredOutcomesBrowserTest extends OperatorDesk {
 
   @Test
   void parkedCancellationIsShownInWords() {
+    ActorType<String> desks =
+        ActorType.statefulFrom(
+                "desk",
+                String.class,
+                Integer.class,
+                0,
+                (calls, order, ctx) -> {
+                  shop.orders.cancel(ctx, order);
+                  return calls + 1;
+                })
+            .durable();
     try (var late =
         TestSystem.create(
             "late",
             s ->
                 s.withVirtualTime()
                     .toleratingCrashes()
-                    .withSystem(
-                        it -> it.withStore(new MemoryStore()).withTypes(shop.orders.actors())))) {
-      ActorType<String> desks =
-          ActorType.statefulFrom(
-                  "desk",
-                  String.class,
-                  Integer.class,
-                  0,
-                  (calls, order, ctx) -> {
-                    shop.orders.cancel(ctx, order);
-                    return calls + 1;
-                  })
-              .durable();
+                    .withSystem(it ->
+                        it.withStore(new MemoryStore()).withTypes(shop.orders.actors(), desks)))) {
       late.actor(desks, "ada").send("never started");
       late.advanceThrough(Duration.ofDays(3));
 
