@@ -19,18 +19,19 @@ final class ActionEffects {
   ActionEffects(LiveActor actor) {
     this.actor = actor;
     this.count = actor.countWaiting(ActorsSnapshot.MAX_COUNTED);
-    this.waiting = waiting(count, actor);
+    this.waiting = waiting(actor, count, ActorsSnapshot.MAX_COUNTED);
     this.others = AffectedActors.describe(actor, /* mayCrash= */ true);
   }
 
   /// {@return the number of the waiting and the stashed messages}
   static String waiting(LiveActor actor) {
-    return waiting(actor.countWaiting(ActorsSnapshot.MAX_COUNTED), actor);
+    int limit = ActorsSnapshot.MAX_COUNTED;
+    return waiting(actor, actor.countWaiting(limit), limit);
   }
 
-  private static String waiting(int count, LiveActor actor) {
-    return (count == ActorsSnapshot.MAX_COUNTED ? "at least " : "")
-        + PageStrings.number((long) count + actor.stashed());
+  /// As [#waiting(LiveActor)], for a count that has stopped at a limit.
+  static String waiting(LiveActor actor, int count, int limit) {
+    return (count == limit ? "at least " : "") + PageStrings.number((long) count + actor.stashed());
   }
 
   static String storedWork(LiveActor actor) {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Names the other actors that can end together with an actor, for a dialog.
 ///
@@ -55,8 +56,12 @@ final class AffectedActors {
     private final List<String> first = new ArrayList<>();
     private int further;
 
-    boolean isFull() {
-      return first.size() == MAX_NAMED;
+    void add(Supplier<String> name) {
+      if (first.size() == MAX_NAMED) {
+        further++;
+      } else {
+        first.add(name.get());
+      }
     }
 
     @Override
@@ -142,28 +147,17 @@ final class AffectedActors {
   private void visit(LiveActor actor, Cause cause) {
     if (!actor.equals(target)) {
       Names ofCause = names.computeIfAbsent(cause, _ -> new Names());
-      if (ofCause.isFull()) {
-        ofCause.further++;
-      } else {
-        ofCause.first.add(actor.path() + " (" + waiting(actor) + " waiting)");
-      }
+      ofCause.add(() -> actor.path() + " (" + waiting(actor) + " waiting)");
     }
     actor.links().stream().filter(it -> !it.trapsExits()).forEach(it -> add(it, Cause.LINK));
-    for (String other : actor.remoteLinks()) {
-      if (remote.isFull()) {
-        remote.further++;
-      } else {
-        remote.first.add(other);
-      }
-    }
+    actor.remoteLinks().forEach(other -> remote.add(() -> other));
   }
 
   private String waiting(LiveActor actor) {
     int limit = Math.max(budget, ActorsSnapshot.ALWAYS_COUNTED);
     int waiting = actor.countWaiting(limit);
     budget -= waiting;
-    return (waiting == limit ? "at least " : "")
-        + PageStrings.number((long) waiting + actor.stashed());
+    return ActionEffects.waiting(actor, waiting, limit);
   }
 
   private String sentences() {
