@@ -157,6 +157,10 @@ class ShutdownLawsTest {
       return random.ints(1 + random.nextInt(3), 0, all.length).mapToObj(i -> all[i]).toList();
     }
 
+    boolean needsStore() {
+      return isStored || hops.contains(Hop.DURABLE);
+    }
+
     /// The later stages start later, so they would stop first.
     void start(ActorSystem system, Books books) {
       List<ActorRef<String>> stages = new ArrayList<>();
@@ -303,7 +307,8 @@ class ShutdownLawsTest {
   void shortTimeoutFinishesAllAcceptedWorkOrThrows(long seed) throws InterruptedException {
     Program program = Program.of(seed, /* canFinish= */ false);
     var books = new Books();
-    ActorSystem system = system(Duration.ofMillis(new Random(seed * 7_919).nextInt(1, 300)), books);
+    Duration timeout = Duration.ofMillis(new Random(seed * 7_919).nextInt(1, 300));
+    ActorSystem system = program.needsStore() ? system(timeout, books) : system(timeout);
     program.start(system, books);
     boolean hasThrown = false;
     try {
@@ -313,7 +318,8 @@ class ShutdownLawsTest {
     }
     int arrived = books.arrived();
     assertTrue(hasThrown || arrived == program.items, () -> arrived + " items of " + program);
-    assertTrue(system.awaitTermination(AGES)); // the store's last call can outlast a tiny timeout
+    // Only the last call of a store can outlast a tiny timeout.
+    assertTrue(program.needsStore() ? system.awaitTermination(AGES) : system.isTerminated());
   }
 
   /// The rows take 12 s, which is longer than the first wait and a stop timeout together.
