@@ -30,6 +30,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -253,6 +254,41 @@ class ExceptionValuesTest {
   void removedConstantGivesAStandIn() {
     String stored = StoredExceptions.write(new Business()).replace("GONE", "REMOVED");
     assertInstanceOf(RemoteCause.class, StoredExceptions.read(stored));
+  }
+
+  record Payment(
+      String id, @JsonIgnore int pin, @JsonIgnore @Stored String bank, List<Card> cards) {}
+
+  record CheckedCard(@JsonIgnore String number) {
+    CheckedCard {
+      Objects.requireNonNull(number);
+    }
+  }
+
+  static final class Unpaid extends RuntimeException {
+    private final Payment payment = new Payment("p-1", 4711, "12", List.of(new Card("4711")));
+    private Set<Card> tried = Set.of();
+    private Optional<CheckedCard> checked = Optional.empty();
+  }
+
+  @Test
+  void ignoredComponentOfARecordIsNotStored() {
+    assertFalse(StoredExceptions.write(new Unpaid()).contains("4711"));
+    assertEquals(
+        new Payment("p-1", 0, "12", List.of(new Card(null))),
+        assertInstanceOf(Unpaid.class, copy(new Unpaid())).payment);
+  }
+
+  @Test
+  void recordThatNeedsItsIgnoredComponentGivesAStandIn() {
+    var merged = new Unpaid();
+    merged.tried = Set.of(new Card("4711"), new Card("47110"));
+    var invalid = new Unpaid();
+    invalid.checked = Optional.of(new CheckedCard("4711"));
+    for (Unpaid each : List.of(merged, invalid)) {
+      assertFalse(StoredExceptions.write(each).contains("4711"));
+      assertInstanceOf(RemoteCause.class, copy(each));
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,12 @@ class LombokTest {
           private Money total;
           private Cart cart;
           @Builder.Default private List<Line> lines = new ArrayList<>();
+        }
+        @Data public static class Counter implements java.util.function.IntSupplier, Runnable {
+          private int count;
+          @Getter(lazy = true) private final int total = 10 * count;
+          public void run() { count++; }
+          @JsonIgnore public int getAsInt() { return getTotal(); }
         }
         public static Object order() {
           Cart cart = new Cart();
@@ -119,6 +126,14 @@ class LombokTest {
       var loaded = Versions.stored(type, type).loadState(text);
       assertEquals(order, loaded.state());
       assertEquals(text, loaded.writer().write(loaded.state()).text());
+
+      Object counter = loader.loadClass("Shop$Counter").getConstructor().newInstance();
+      var counters = Versions.plain(counter.getClass());
+      Object read = counters.readState(counters.writeState(counter));
+      for (Object each : List.of(counter, read)) {
+        ((Runnable) each).run();
+        assertEquals(10, ((IntSupplier) each).getAsInt());
+      }
     }
   }
 }

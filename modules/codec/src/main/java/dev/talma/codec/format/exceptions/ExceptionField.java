@@ -98,8 +98,8 @@ final class ExceptionField {
     }
     try {
       String json = declared.writeUpTo(value, maxLength).orElseThrow(ExceptionField::tooLong);
-      return Optional.of(json)
-          .filter(_ -> !declared.usesJackson() || isSame.test(value, declared.read(json)));
+      boolean canDiffer = declared.usesJackson() || declared.hasIgnoredComponents();
+      return Optional.of(json).filter(_ -> !canDiffer || isSame.test(value, declared.read(json)));
     } catch (RuntimeException unwritable) {
       return Optional.empty();
     }

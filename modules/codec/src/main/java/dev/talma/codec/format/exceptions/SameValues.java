@@ -1,5 +1,6 @@
 package dev.talma.codec.format.exceptions;
 
+import dev.talma.codec.format.types.ThrowableCodec;
 import dev.talma.plumbing.Values;
 import java.lang.reflect.Field;
 import java.util.List;
@@ -14,7 +15,8 @@ final class SameValues {
   private SameValues() {}
 
   /// {@return whether each part has come back with its class and its content} Of a bean or a converted
-  /// value, only the class counts here, because its conversion answers for the content.
+  /// value, only the class counts here, because its conversion answers for the content. A component with
+  /// `@JsonIgnore` does not count.
   static boolean test(@Nullable Object value, @Nullable Object copy) {
     if (value == null || copy == null) {
       return value == copy;
@@ -36,7 +38,9 @@ final class SameValues {
     } else if (type.isArray() || (Values.isSimple(type) && type != Pattern.class)) {
       return Objects.deepEquals(value, copy);
     }
-    return !type.isRecord() || Values.fields(type).stream().allMatch(it -> test(it, value, copy));
+    return !type.isRecord()
+        || Values.fields(type).stream()
+            .allMatch(it -> ThrowableCodec.isIgnored(it) || test(it, value, copy));
   }
 
   /// The codec makes a hidden class only where the program has declared an interface.

@@ -55,6 +55,9 @@ final class BeanAdvice {
   /// @param isEmpty whether the value is null, zero or empty
   static String forField(Field field, boolean isEmpty) {
     String name = field.getName();
+    if (LazyGetters.isCell(field) && !field.isAnnotationPresent(Stored.class)) {
+      return "Write @JsonIgnore before the field " + name;
+    }
     if (isListedAsIgnored(field)
         || (!field.isAnnotationPresent(Stored.class)
             && (IgnoredFields.isIgnored(field)
@@ -120,7 +123,7 @@ final class BeanAdvice {
   }
 
   /// {@return the values of an element of Jackson's annotation at a field, its getter and its class}
-  private static Stream<String> element(Field field, String annotation, String element) {
+  static Stream<String> element(Field field, String annotation, String element) {
     return Stream.<Optional<? extends AnnotatedElement>>of(
             Optional.of(field),
             OptionalLibraryReflection.getter(field),

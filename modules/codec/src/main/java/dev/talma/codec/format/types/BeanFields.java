@@ -15,19 +15,33 @@ import java.util.stream.Collectors;
 /// @param ignored the fields of `compared` that Jackson does not see, or was told to ignore
 /// @param mayCompute whether the text of such an object can have a computed property, also in a field
 ///   that is not compared
-record BeanFields(List<Field> compared, List<Field> inner, Set<Field> ignored, boolean mayCompute) {
+/// @param lazy the fields that [a getter fills][LazyGetters], whether they are compared or not
+/// @param skipped the other fields with objects that are not compared
+record BeanFields(
+    List<Field> compared,
+    List<Field> inner,
+    Set<Field> ignored,
+    boolean mayCompute,
+    List<Field> lazy,
+    List<Field> skipped) {
 
   /// @param data the fields with data
   static BeanFields of(Class<?> type, List<Field> data, boolean hasOwnFormat) {
     List<Field> inner = data.stream().filter(it -> hasOwnFormat && isIgnored(it)).toList();
     List<Field> compared = data.stream().filter(it -> !inner.contains(it)).toList();
+    List<Field> lazy = LazyGetters.fieldsOf(type);
     return new BeanFields(
         compared,
         inner,
         compared.stream().filter(BeanFields::isIgnored).collect(Collectors.toSet()),
         BeanMixIns.hasComputedGetter(type)
             || OptionalLibraryReflection.instanceFields(type)
-                .anyMatch(it -> !compared.contains(it) && !it.getType().isPrimitive()));
+                .anyMatch(it -> !compared.contains(it) && !it.getType().isPrimitive()),
+        lazy,
+        OptionalLibraryReflection.instanceFields(type)
+            .filter(it -> !compared.contains(it) && !lazy.contains(it))
+            .filter(it -> !it.getType().isPrimitive() && it.trySetAccessible())
+            .toList());
   }
 
   private static boolean isIgnored(Field field) {

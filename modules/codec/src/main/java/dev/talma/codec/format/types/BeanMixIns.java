@@ -17,13 +17,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lets Talma's copy of a mapper see the fields with [Stored]. It gives their class a mix-in with
 /// `@JsonIgnore(false) @JsonProperty`, which needs no class of Jackson at compile time. For the
-/// lean mapper of [CheckedBeanWriter], the mix-in also gives each computed getter `@JsonIgnore`.
+/// lean mapper of [CheckedBeanWriter], the mix-in also gives each computed or
+/// [lazy][LazyGetters] getter `@JsonIgnore`, and the field of a lazy getter takes the getter's place.
 final class BeanMixIns extends ClassLoader {
   private static final String IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
   private static final String PROPERTY = "com.fasterxml.jackson.annotation.JsonProperty";
@@ -64,11 +66,20 @@ final class BeanMixIns extends ClassLoader {
   }
 
   private @Nullable Class<?> define(boolean isLean) {
-    List<Field> fields = storedFields(bean);
+    Map<Method, List<Field>> lazy = isLean ? LazyGetters.declaredBy(bean) : Map.of();
+    List<Field> fields =
+        Stream.concat(
+                storedFields(bean).stream(),
+                Stream.of(bean.getDeclaredFields())
+                    .filter(it -> isWrittenByOneOf(lazy.keySet(), it)))
+            .distinct()
+            .toList();
     Map<Method, Field> setters = settersOfBuilder();
     List<Method> computed =
         isLean && JacksonBridge.isBean(bean)
-            ? Stream.of(bean.getDeclaredMethods()).filter(BeanMixIns::isComputed).toList()
+            ? Stream.of(bean.getDeclaredMethods())
+                .filter(it -> isComputed(it) || lazy.containsKey(it))
+                .toList()
             : List.of();
     if (fields.isEmpty() && setters.isEmpty() && computed.isEmpty()) {
       return null;
@@ -101,6 +112,13 @@ final class BeanMixIns extends ClassLoader {
                           method -> method.with(ignore)));
                 });
     return defineClass(null, bytes, 0, bytes.length);
+  }
+
+  private static boolean isWrittenByOneOf(Set<Method> getters, Field field) {
+    return getters.stream().anyMatch(it -> OptionalLibraryReflection.isGetter(it, field))
+        && !Modifier.isTransient(field.getModifiers())
+        && !IgnoredFields.isIgnored(field)
+        && BeanAdvice.element(field, "JsonProperty", "access").noneMatch("WRITE_ONLY"::equals);
   }
 
   private static List<Field> storedFields(Class<?> type) {
@@ -149,6 +167,9 @@ final class BeanMixIns extends ClassLoader {
   private static RuntimeVisibleAnnotationsAttribute annotations(Field field) {
     String name =
         OptionalLibraryReflection.annotation(field, PROPERTY)
+            .or(() ->
+                OptionalLibraryReflection.getter(field)
+                    .flatMap(it -> OptionalLibraryReflection.annotation(it, PROPERTY)))
             .map(it -> (String) OptionalLibraryReflection.element(it, "value"))
             .orElse("");
     return RuntimeVisibleAnnotationsAttribute.of(

@@ -9,21 +9,26 @@ import org.jspecify.annotations.Nullable;
 /// costs one write, one read and one comparison.
 ///
 /// Programs read computed properties with SQL, and hashes cover them. So they stay in the text, unless
-/// their getters throw, or change a copy, as `getAndClearMails()` does.
+/// their getters throw, or change a copy, as `getAndClearMails()` does. For the same reason, the field of
+/// a [lazy getter][LazyGetters] is null in the text while it is empty in the value.
 ///
 /// @param name the name of the class in messages
 /// @param whole writes all properties
-/// @param lean calls no computed getter
+/// @param lean calls no computed or lazy getter
+/// @param isRestored whether the value is a collection in a record whose constructor may sort it again
 record CheckedBeanWriter(
     String name,
     UnaryOperator<Object> whole,
     UnaryOperator<Object> lean,
     UnaryOperator<Object> read,
-    Function<Class<?>, BeanFields> fields) {
+    Function<Class<?>, BeanFields> fields,
+    boolean isRestored) {
 
   /// @param tolerated as for [JacksonRoundTripCheck]
+  /// @param isCompared whether the text is only compared, as for a hash. It then does not show whether a
+  ///   lazy getter has been called
   /// @throws IllegalArgumentException if the value would not come back
-  Object write(Object value, @Nullable Consumer<String> tolerated) {
+  Object write(Object value, @Nullable Consumer<String> tolerated, boolean isCompared) {
     Object text;
     try {
       text = lean.apply(value);
@@ -31,15 +36,73 @@ record CheckedBeanWriter(
       return writeWhole(value, tolerated); // reports the failure, unless a missing getter caused it
     }
     Object copy = null;
+    JacksonRoundTripCheck found;
     try {
       copy = read.apply(text);
-      if (!check(null).compareAll(value, copy, name)) {
-        return text;
-      }
+      found = check(null).compareAll(value, copy);
     } catch (RuntimeException e) {
-      return afterFailure(value, copy, text, e, tolerated);
+      found = check(_ -> {});
+      if (tolerated == null || copy == null || !found.passes(value, copy) || !found.hasLazyGetter) {
+        return afterFailure(value, copy, text, e, tolerated);
+      }
+      var _ = check(tolerated).compareAll(value, copy);
     }
-    return withComputed(value, copy, text);
+    if (found.hasLazyGetter) {
+      return withLazy(value, copy, text, found, tolerated, isCompared);
+    }
+    return found.mayCompute ? withComputed(value, copy, text) : text;
+  }
+
+  /// Leaves each empty field of a lazy getter empty, in the value and in what is read. A getter that
+  /// creates data, such as a random id, is the exception: the value and each reader need the same id.
+  ///
+  /// @param found has compared the value with the copy
+  private Object withLazy(
+      Object value,
+      Object copy,
+      Object text,
+      JacksonRoundTripCheck found,
+      @Nullable Consumer<String> tolerated,
+      boolean isCompared) {
+    Consumer<String> quiet = tolerated == null ? null : _ -> {};
+    try {
+      Object all;
+      try {
+        all = whole.apply(copy);
+      } catch (RuntimeException _) {
+        return passes(value, copy, quiet) && found.lacksTransientValue
+            ? writeWhole(value, tolerated)
+            : text;
+      }
+      JacksonRoundTripCheck back = check(quiet);
+      if (back.passes(value, read.apply(all)) && back.filled <= found.filled) {
+        return all;
+      }
+      if (!passes(value, copy, quiet)) {
+        return text; // a getter has done more than to fill its field
+      }
+      if (createsData(text, copy)) {
+        return writeWhole(value, tolerated);
+      }
+      return isCompared ? all : text;
+    } catch (RuntimeException _) {
+      return text;
+    }
+  }
+
+  /// Whether the lazy getters of a second copy get other results than those of the first one.
+  private boolean createsData(Object text, Object filled) {
+    Object second = read.apply(text);
+    if (!passes(second, filled, null)) {
+      return false; // the reads differ already
+    }
+    Object _ = whole.apply(second);
+    return !check(null).passes(filled, second);
+  }
+
+  /// Whether two values differ at most in the fields that lazy getters have filled in the second one.
+  private boolean passes(Object value, Object later, @Nullable Consumer<String> tolerated) {
+    return check(tolerated).allowingFilling().passes(value, later);
   }
 
   /// The value has not come back from its lean text. It may need a computed getter, as for a type id, or
@@ -74,17 +137,16 @@ record CheckedBeanWriter(
         _ -> {
           throw failure;
         };
-    boolean _ = check(rejecting).compareAll(value, read.apply(text), name);
+    var _ = check(rejecting).compareAll(value, read.apply(text));
     return text;
   }
 
   private boolean isChangedByGetters(Object copy, Object text) {
     try {
       Object _ = whole.apply(copy);
-      boolean _ = check(_ -> {}).compareAll(read.apply(text), copy, name);
+      return !passes(read.apply(text), copy, _ -> {});
+    } catch (RuntimeException _) {
       return false;
-    } catch (RuntimeException e) {
-      return e instanceof LossyBeanException;
     }
   }
 
@@ -97,7 +159,7 @@ record CheckedBeanWriter(
       // the copy may lack a transient field
     }
     try {
-      boolean _ = check(null).compareAll(value, copy, name);
+      var _ = check(null).compareAll(value, copy);
       return writeWhole(value, null);
     } catch (RuntimeException _) {
       return text;
@@ -106,7 +168,7 @@ record CheckedBeanWriter(
 
   private Object writeWhole(Object value, @Nullable Consumer<String> tolerated) {
     Object text = whole.apply(value);
-    boolean _ = check(tolerated).compareAll(value, read.apply(text), name);
+    var _ = check(tolerated).compareAll(value, read.apply(text));
     return text;
   }
 
@@ -115,16 +177,13 @@ record CheckedBeanWriter(
   private boolean hasChanged(Object value, Object text) {
     Object current = lean.apply(value);
     try {
-      if (!current.equals(text)) {
-        boolean _ = check(_ -> {}).compareAll(read.apply(text), read.apply(current), name);
-      }
+      return !current.equals(text) && !passes(read.apply(text), read.apply(current), _ -> {});
+    } catch (RuntimeException _) {
       return false;
-    } catch (RuntimeException e) {
-      return e instanceof LossyBeanException;
     }
   }
 
   private JacksonRoundTripCheck check(@Nullable Consumer<String> tolerated) {
-    return new JacksonRoundTripCheck(fields, (_, _, _) -> {}, tolerated);
+    return new JacksonRoundTripCheck(this, (_, _, _) -> {}, tolerated);
   }
 }

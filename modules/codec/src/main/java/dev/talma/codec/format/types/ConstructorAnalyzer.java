@@ -21,6 +21,7 @@ import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -85,16 +86,53 @@ final class ConstructorAnalyzer {
 
   private static Optional<Finding> read(Constructor<?> constructor, List<Integer> places) {
     Class<?> type = constructor.getDeclaringClass();
+    Optional<Finding> guess = Optional.of(new Finding(places, true));
+    try {
+      return classFileOf(type)
+          .map(it ->
+              new ConstructorAnalyzer(it, type.getRecordComponents())
+                  .check(descriptor(constructor.getParameterTypes()), places))
+          .orElse(guess);
+    } catch (IllegalArgumentException unreadable) {
+      return guess;
+    }
+  }
+
+  /// {@return the class file of a class; empty if its loader has none, as for a generated class}
+  static Optional<ClassModel> classFileOf(Class<?> type) {
     try (InputStream in =
         type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      return in == null
-          ? Optional.of(new Finding(places, true))
-          : new ConstructorAnalyzer(
-                  ClassFile.of().parse(in.readAllBytes()), type.getRecordComponents())
-              .check(descriptor(constructor.getParameterTypes()), places);
+      return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
     } catch (IOException | IllegalArgumentException unreadable) {
-      return Optional.of(new Finding(places, true));
+      return Optional.empty();
     }
+  }
+
+  /// Whether a constructor of a record may put another object into a component than it has received, as
+  /// with `prices = sorted(prices)`.
+  static boolean mayReplaceComponents(Class<?> type) {
+    return type.isRecord()
+        && classFileOf(type)
+            .map(model ->
+                model.methods().stream()
+                    .filter(it -> it.methodName().equalsString(ConstantDescs.INIT_NAME))
+                    .flatMap(it -> it.code().stream())
+                    .anyMatch(ConstructorAnalyzer::assignsNewValue))
+            .orElse(true);
+  }
+
+  private static boolean assignsNewValue(CodeModel code) {
+    Instruction previous = null;
+    for (CodeElement each : code) {
+      if (each instanceof Instruction next) {
+        if (next instanceof StoreInstruction
+            || (next.opcode() == Opcode.PUTFIELD && !(previous instanceof LoadInstruction))) {
+          return true;
+        }
+        previous = next;
+      }
+    }
+    return false;
   }
 
   private Optional<Finding> check(MethodTypeDesc constructor, List<Integer> places) {
