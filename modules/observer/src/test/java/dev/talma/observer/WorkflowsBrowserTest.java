@@ -179,7 +179,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       open(shop, "#workflows?phase=STUCK&order=name");
       shows("main", "1,000", "order:A1000", "waits for help");
       fill("//button[.='Next →']");
-      shows("main", "order:A1025");
+      shows("main", "order:A1025", "Cancel up to 1,000");
       picture("outage-of-supplier");
       fill("//main//button[.='Retry 1,000']");
       confirm("This changes up to 1,000 workflows.");

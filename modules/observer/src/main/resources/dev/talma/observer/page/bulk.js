@@ -22,6 +22,9 @@ const { button, details, div, summary } = tag;
 /** The buttons need only a lower bound of a large number. A confirmation counts further. */
 const [MAX_FOR_BUTTONS, MAX_PAGES_FOR_BUTTONS, MAX_PAGES] = [10_000, 20, 100];
 
+/** Only a journal tells whether a workflow takes these actions, and a count reads the journals only among few matches. */
+const [NEED_JOURNALS, MAX_JOURNALS] = [["cancel", "start-over"], 100];
+
 /** So many changes share a request. */
 const BATCH = 50;
 
@@ -67,6 +70,18 @@ export const bulkButton = (act, selection, action, size) =>
   );
 
 /**
+ * How many workflows a button would change, as far as that is known: "300", "10,000+", "up to 300" or "all".
+ * @param {string} action
+ * @param {Counts | null} counts
+ */
+function sizeOf(action, counts) {
+  if (counts === null) return "all";
+  const size = number(counts.byAction[action] ?? 0);
+  if (NEED_JOURNALS.includes(action) && counts.matches > MAX_JOURNALS) return counts.isPartial ? "all" : `up to ${size}`;
+  return counts.isPartial ? `${size}+` : size;
+}
+
+/**
  * @param {Act} act
  * @param {Selection} selection
  * @param {string[]} actions those that fit the phase of the filter
@@ -80,8 +95,7 @@ export function bulkButtons(act, selection, actions, counts) {
     .filter((action) => action !== "skip-undo" || at === "" || at.startsWith("undo "))
     .filter((action) => action !== "retry" || exception !== NO_EXCEPTION || ["", "STUCK"].includes(phase))
     .filter((action) => counts === null || counts.isPartial || counts.byAction[action] > 0);
-  const offer = (/** @type {string} */ action) =>
-    bulkButton(act, selection, action, counts === null ? "all" : `${number(counts.byAction[action] ?? 0)}${counts.isPartial ? "+" : ""}`);
+  const offer = (/** @type {string} */ action) => bulkButton(act, selection, action, sizeOf(action, counts));
   const rare = all.filter((action) => !USUAL.includes(action));
   return [
     USUAL.filter((action) => all.includes(action)).map(offer),
