@@ -17,17 +17,21 @@ interface Version2 {
   }
 }
 
-record Show() implements Request<Show, String> {}
+sealed interface Message {}
+
+record Show() implements Message, Request<Message, String> {}
 
 <S> void run(Class<S> stateClass, S initial) {
   var customers =
       ActorType.stateful(
               "customer",
-              Show.class,
+              Message.class,
               stateClass,
               () -> initial,
-              (state, show, ctx) -> {
-                ctx.reply(show, state.toString());
+              (state, message, ctx) -> {
+                switch (message) {
+                  case Show show -> ctx.reply(show, state.toString());
+                }
                 return state;
               })
           .durable();

@@ -10,19 +10,21 @@ import dev.talma.Supervision;
 import dev.talma.store.MemoryStore;
 import java.time.Duration;
 
-record Add(long cents) implements Request<Add, Long> {}
+sealed interface Account {}
 
-final ActorType<Add> accounts =
-    ActorType.stateful(
-            "account",
-            Add.class,
-            Long.class,
-            () -> 0L,
-            (balance, add, ctx) -> {
-              ctx.reply(add, balance + add.cents());
-              return balance + add.cents();
-            })
-        .durable();
+record Add(long cents) implements Account, Request<Account, Long> {}
+
+final ActorType<Account> accounts =
+    ActorType.stateful("account", Account.class, Long.class, () -> 0L, this::book).durable();
+
+long book(long balance, Account message, Context<Account> ctx) {
+  return switch (message) {
+    case Add add -> {
+      ctx.reply(add, balance + add.cents());
+      yield balance + add.cents();
+    }
+  };
+}
 
 record Transfer(String id, String from, String to, long cents) implements Request<Transfer, Done> {}
 
@@ -31,8 +33,8 @@ Actor<Transfer> teller() {
   Handler<Transfer> handler =
       (transfer, ctx) -> {
         // An invalid name throws here, before any money has moved.
-        ActorRef<Add> from = ctx.system().actor(accounts, transfer.from());
-        ActorRef<Add> to = ctx.system().actor(accounts, transfer.to());
+        ActorRef<Account> from = ctx.system().actor(accounts, transfer.from());
+        ActorRef<Account> to = ctx.system().actor(accounts, transfer.to());
         from.askOnce("from " + transfer.id(), new Add(-transfer.cents()), timeout);
         to.askOnce("into " + transfer.id(), new Add(transfer.cents()), timeout);
         ctx.reply(transfer);
@@ -40,7 +42,7 @@ Actor<Transfer> teller() {
   return Actor.handler(Transfer.class, () -> handler).supervised(Supervision.resume());
 }
 
-long balanceOf(ActorRef<Add> account, Context<?> ctx) {
+long balanceOf(ActorRef<Account> account, Context<?> ctx) {
   return account.ask(new Add(0), ctx.timeLeft().orElse(Duration.ofSeconds(5)));
 }
 

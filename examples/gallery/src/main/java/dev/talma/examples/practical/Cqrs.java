@@ -3,6 +3,7 @@ package dev.talma.examples.practical;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
@@ -24,30 +25,33 @@ import org.sqlite.SQLiteDataSource;
 ///
 /// In a cluster: an item can be a named actor, if all nodes share a store.
 final class Cqrs {
+  sealed interface Item {}
+
   /// Moves an item into the warehouse or, if the count is negative, out of the warehouse.
-  record Move(int count) implements Request<Move, Done> {}
+  record Move(int count) implements Item, Request<Item, Done> {}
 
   record Moved(int count) {}
 
   /// One actor for each item. Its state has only what the checks need: the stock.
-  static final ActorType<Move> ITEM =
-      ActorType.stateful(
-              "item",
-              Move.class,
-              Integer.class,
-              () -> 0,
-              (stock, move, ctx) -> {
-                int next = Math.addExact(stock, move.count());
-                if (next < 0) {
-                  ctx.fail(move, new IllegalStateException("not enough " + ctx.self().name()));
-                  return stock;
-                }
-                ctx.emit(new Moved(move.count()));
-                ctx.reply(move);
-                return next;
-              })
+  static final ActorType<Item> ITEM =
+      ActorType.stateful("item", Item.class, Integer.class, () -> 0, Cqrs::handle)
           .durable()
           .withEvents(Moved.class);
+
+  private static int handle(int stock, Item command, Context<Item> ctx) {
+    return switch (command) {
+      case Move move -> {
+        int next = Math.addExact(stock, move.count());
+        if (next < 0) {
+          ctx.fail(move, new IllegalStateException("not enough " + ctx.self().name()));
+          yield stock;
+        }
+        ctx.emit(new Moved(move.count()));
+        ctx.reply(move);
+        yield next;
+      }
+    };
+  }
 
   static void addSale(Event<Moved> event, Connection connection) throws SQLException {
     if (event.value().count() < 0) {
@@ -73,7 +77,7 @@ final class Cqrs {
         var connection = database.getConnection();
         var sql = connection.createStatement()) {
       sql.execute("create table if not exists sales (item text, count integer)");
-      ActorRef<Move> tea = system.actor(ITEM, "tea");
+      ActorRef<Item> tea = system.actor(ITEM, "tea");
       // With an id, a caller can repeat a command after a timeout, and the stock changes once.
       tea.askOnce("delivery-1", new Move(10));
       tea.askOnce("order-1", new Move(-3));

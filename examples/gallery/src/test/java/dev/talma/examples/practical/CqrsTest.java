@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.RequestFailedException;
+import dev.talma.examples.practical.Cqrs.Item;
 import dev.talma.examples.practical.Cqrs.Move;
 import dev.talma.examples.practical.Cqrs.Moved;
 import dev.talma.store.MemoryStore;
@@ -23,7 +24,7 @@ class CqrsTest {
   final TalmaExtension talma =
       TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store)));
 
-  private static List<Integer> counts(TestSystem system, ActorType<Move> type) {
+  private static List<Integer> counts(TestSystem system, ActorType<Item> type) {
     return system.events(type, Moved.class, "tea", 0, 10).stream()
         .map(event -> event.value().count())
         .toList();

@@ -6,6 +6,9 @@ import dev.talma.Request;
 
 /// Keeps in the store how far each partition is applied. A restore takes this position back together
 /// with the actors, while the offsets in Kafka stay.
+///
+/// Give your own durable actors a sealed protocol. This protocol is a single record, because a store
+/// that release 14 has written rejects a sealed one until a later release has run with the record.
 final class Positions {
   /// Moves a position on, unless it is behind. The reply is the former position.
   ///
