@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.BEAM;
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_TUNED;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /// All rows of the benchmark table, with their targets.
 final class Catalogue {
-  private static final List<Side> JVM = List.of(PEKKO, EVENTS, LOOP);
+  private static final List<Side> JVM = List.of(PEKKO, HANDLER, LOOP);
 
   private Catalogue() {}
 
@@ -87,35 +87,35 @@ final class Catalogue {
             "one ball between two actors; ns per round trip",
             jmh("ping-pong, 1 pair", PingPong.class, Map.of("pairs", "1"))
                 .with(BEAM, new Job.Beam("ping-pong"))
-                .target(EVENTS, ofPekko(0.5))
+                .target(HANDLER, ofPekko(0.5))
                 .target(LOOP, ofPekko(1))),
         hops(
             "ping-pong-32",
             "32 pairs at the same time; ns per round trip",
             jmh("ping-pong, 32 pairs", PingPong.class, Map.of("pairs", "32"))
                 .with(BEAM, new Job.Beam("ping-pong-32"))
-                .target(EVENTS, ofPekko(1), ofTunedPekko(0.9))
+                .target(HANDLER, ofPekko(1), ofTunedPekko(0.9))
                 .target(LOOP, ofPekko(2.5), ofBeam(1))),
         standard(
             "fan-in",
             "two threads send to one actor; ns per message",
             jmh("fan-in", FanIn.class, Map.of())
                 .with(BEAM, new Job.Beam("fan-in"))
-                .target(EVENTS, ofPekko(0.4))
+                .target(HANDLER, ofPekko(0.4))
                 .target(LOOP, ofPekko(0.5))),
         hops(
             "ring",
             "one token in a ring of 500 actors; ns per hop",
             jmh("ring of 500", Ring.class, Map.of())
                 .with(BEAM, new Job.Beam("ring"))
-                .target(EVENTS, ofPekko(1), ofTunedPekko(0.3))
+                .target(HANDLER, ofPekko(1), ofTunedPekko(0.3))
                 .target(LOOP, ofPekko(2.5), ofBeam(1.5))),
         standard(
             "spawn",
             "an actor creates children, each handles one message; ns per child",
             jmh("spawn + 1 message", Spawn.class, Map.of())
                 .with(BEAM, new Job.Beam("spawn"))
-                .target(EVENTS, ofPekko(0.1))
+                .target(HANDLER, ofPekko(0.1))
                 .target(LOOP, ofPekko(0.25))),
         ask(),
         askWithBacklog(),
@@ -123,22 +123,22 @@ final class Catalogue {
             "ask-partners",
             "25 actors each ask a partner 25,000 times (Pekko: plain messages); ns per ask",
             jmh("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
-                .target(EVENTS, ofPekko(1.5))),
+                .target(HANDLER, ofPekko(1.5))),
         standard(
             "ask-random",
             "1,000 actors ask 1,000 others at random (Pekko: plain messages); ns per ask",
             jmh("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
-                .target(EVENTS, ofPekko(1))),
+                .target(HANDLER, ofPekko(1))),
         standard(
             "ask-named",
             "200 virtual threads ask named actors, as in a web server; ns per ask",
             jmh("200 virtual threads ask named actors", AskingThreads.class, Map.of())
-                .target(EVENTS, ofPekko(0.5))),
+                .target(HANDLER, ofPekko(0.5))),
         classic(
             "ask-async",
             "a thread makes 1,000 asks that return futures, and waits for all; ns per ask",
             jmh("asks with futures", AskAsync.class, Map.of())
-                .target(EVENTS, ofPekko(1), ofTunedPekko(1.4))),
+                .target(HANDLER, ofPekko(1), ofTunedPekko(1.4))),
         genServer(),
         heap(),
         blocked(
@@ -162,7 +162,7 @@ final class Catalogue {
                 "120 actors ping each other at random; ns per ping with its pong",
                 jmh("big", Big.class, Map.of())
                     .with(BEAM, new Job.Beam("big"))
-                    .target(EVENTS, ofTunedPekko(0.6)))
+                    .target(HANDLER, ofTunedPekko(0.6)))
             .with(Row.Processes.MANY),
         skynet(),
         selective(),
@@ -188,33 +188,33 @@ final class Catalogue {
 
   private static Line backlog(Job job, String shape, String title) {
     return Line.of("ask-backlog-" + shape.toLowerCase(Locale.ROOT), title, "ns")
-        .with(EVENTS, job, "events-" + shape)
+        .with(HANDLER, job, "handler-" + shape)
         .with(LOOP, job, "loop-" + shape)
-        .target(EVENTS, new Target.Ratio(LOOP, 1));
+        .target(HANDLER, new Target.Ratio(LOOP, 1));
   }
 
   private static Row ask() {
     var fromThread =
         Line.of("ask-thread", "ask, from a thread", "ns")
             .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromThread"))
+            .with(HANDLER, benchmark(Ask.class, "handlerFromThread"))
             .with(LOOP, benchmark(Ask.class, "loopFromThread"))
-            .target(EVENTS, ofPekko(0.4));
+            .target(HANDLER, ofPekko(0.4));
     // Pekko's ask returns a future, and an actor must not wait for a future. So Pekko's actors use
     // context.ask, which is slower than an ask from a thread. The target compares Talma's ask with
     // Pekko's faster ask.
     var fromActor =
         Line.of("ask-actor", "ask, from an actor (Pekko: from a thread)", "ns")
             .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
+            .with(HANDLER, benchmark(Ask.class, "handlerFromActor"))
             .with(LOOP, benchmark(Ask.class, "loopFromActor"))
             .with(BEAM, new Job.Beam("ask"))
-            .target(EVENTS, ofPekko(0.25), ofBeam(1.5))
+            .target(HANDLER, ofPekko(0.25), ofBeam(1.5))
             .target(LOOP, ofPekko(0.25), ofBeam(1.5));
     var inFull =
         Line.of("ask-watching", "  (Pekko: context.ask; BEAM: with a monitor)", "ns")
             .with(PEKKO, benchmark(Ask.class, "pekkoFromActor"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
+            .with(HANDLER, benchmark(Ask.class, "handlerFromActor"))
             .with(LOOP, benchmark(Ask.class, "loopFromActor"))
             .with(BEAM, new Job.Beam("ask"), "monitored");
     return standard(
@@ -224,19 +224,19 @@ final class Catalogue {
   private static Row genServer() {
     var call =
         Line.of("gen-server-call", "GenServer, call", "ns")
-            .with(EVENTS, benchmark(GenServers.class, "call"))
+            .with(HANDLER, benchmark(GenServers.class, "call"))
             .with(BEAM, new Job.Beam("gen-server"), "call")
-            .target(EVENTS, ofBeam(0.75));
+            .target(HANDLER, ofBeam(0.75));
     var cast =
         Line.of("gen-server-cast", "  cast", "ns")
-            .with(EVENTS, benchmark(GenServers.class, "cast"))
+            .with(HANDLER, benchmark(GenServers.class, "cast"))
             .with(BEAM, new Job.Beam("gen-server"), "cast")
-            .target(EVENTS, ofBeam(0.5));
+            .target(HANDLER, ofBeam(0.5));
     var start =
         Line.of("gen-server-start", "  start + 1 call", "ns")
-            .with(EVENTS, benchmark(GenServers.class, "startAndCall"))
+            .with(HANDLER, benchmark(GenServers.class, "startAndCall"))
             .with(BEAM, new Job.Beam("gen-server"), "start")
-            .target(EVENTS, ofBeam(0.25));
+            .target(HANDLER, ofBeam(0.25));
     return standard(
         "gen-server",
         "calls, casts and starts of generic servers (BEAM: gen_server); ns for each",
@@ -249,11 +249,11 @@ final class Catalogue {
     var plain =
         Line.of("heap", "heap per idle actor", "B")
             .with(BEAM, new Job.Beam("heap"), "bytes")
-            .target(EVENTS, new Target.AtMost(300))
+            .target(HANDLER, new Target.AtMost(300))
             .target(LOOP, new Target.AtMost(1_100));
     var compact =
         Line.of("heap-compact", "  with compact object headers", "B")
-            .target(EVENTS, new Target.AtMost(300))
+            .target(HANDLER, new Target.AtMost(300))
             .target(LOOP, new Target.AtMost(1_100));
     for (var side : JVM) {
       plain = plain.with(side, heapProbe(side, List.of("-XX:-UseCompactObjectHeaders")), "bytes");
@@ -272,15 +272,15 @@ final class Catalogue {
   private static Row blocked(String name, String description, String how) {
     var all =
         Line.of(name + "-all", "10,000 blocked 100 ms (%s), all done".formatted(how), "ms")
-            .target(EVENTS, new Target.AtMost(1_000), ofTunedPekko(1))
+            .target(HANDLER, new Target.AtMost(1_000), ofTunedPekko(1))
             .target(LOOP, new Target.AtMost(1_000));
     var quick =
         Line.of(name + "-quick", "  a quick actor behind them", "ms")
-            .target(EVENTS, new Target.AtMost(20))
+            .target(HANDLER, new Target.AtMost(20))
             .target(LOOP, new Target.AtMost(20));
     var total =
         Line.of(name + "-quick-total", "  the same, from the first send", "ms")
-            .target(EVENTS, ofTunedPekko(2));
+            .target(HANDLER, ofTunedPekko(2));
     for (var side : JVM) {
       var job = new Job.Probe(BlockedProbe.class.getName(), List.of(side.key(), how), List.of());
       all = all.with(side, job, "all");
@@ -314,7 +314,7 @@ final class Catalogue {
   private static Row observer() {
     var closed = Line.of("observer-closed", "ping-pong beside 100,000 actors", "ns");
     var open = Line.of("observer-open", "  while a browser shows the observer", "ns");
-    for (var side : List.of(EVENTS, LOOP)) {
+    for (var side : List.of(HANDLER, LOOP)) {
       var job = probe(ObserverProbe.class, side);
       closed = closed.with(side, job, "closed");
       open = open.with(side, job, "open");
@@ -366,7 +366,7 @@ final class Catalogue {
     return classic(
             "first-messages-remote",
             "the first 100,000 messages between two new JVMs; ns per message",
-            probes(line, program, "message", List.of(PEKKO, EVENTS)))
+            probes(line, program, "message", List.of(PEKKO, HANDLER)))
         .with(Row.Processes.ONE_PER_SAMPLE);
   }
 

@@ -1,6 +1,6 @@
 package dev.talma.benchmarks;
 
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.PEKKO;
 
 import dev.talma.benchmarks.cluster.ActorDeployProbe;
@@ -40,17 +40,17 @@ final class ClusterRows {
         Row.Processes.SEVERAL,
         List.of(
             line(name, protection, "message", "two JVMs%s: 100-byte message".formatted(title), "ns")
-                .target(EVENTS, new Target.Ratio(PEKKO, 0.2)),
+                .target(HANDLER, new Target.Ratio(PEKKO, 0.2)),
             line(name, protection, "ask", "  ask, one after the other, median", "µs")
-                .target(EVENTS, new Target.Ratio(PEKKO, 0.4)),
+                .target(HANDLER, new Target.Ratio(PEKKO, 0.4)),
             line(name, protection, "ask-64", "  ask, 64 pending", "ns")
-                .target(EVENTS, new Target.Ratio(PEKKO, 0.5))));
+                .target(HANDLER, new Target.Ratio(PEKKO, 0.5))));
   }
 
   private static Line line(
       String name, String protection, String metric, String title, String unit) {
     var line = Line.of(name + "-" + metric, title, unit);
-    for (var side : List.of(PEKKO, EVENTS)) {
+    for (var side : List.of(PEKKO, HANDLER)) {
       line =
           line.with(
               side,
@@ -72,9 +72,9 @@ final class ClusterRows {
         Row.Processes.ONE,
         List.of(
             Line.of(name + "-silent", "one of 20 is paused, removed by all, " + title, "ms")
-                .with(EVENTS, job, "silent"),
+                .with(HANDLER, job, "silent"),
             Line.of(name + "-killed", "  is killed, removed by all", "ms")
-                .with(EVENTS, job, "killed")));
+                .with(HANDLER, job, "killed")));
   }
 
   private static Row failover() {
@@ -88,10 +88,10 @@ final class ClusterRows {
       String name = "cluster-failover-" + engine.getKey();
       Line killed =
           Line.of(name + "-killed", engine.getValue() + ": kill -9 to a durable answer", "ms")
-              .with(EVENTS, job, "killed");
-      lines.add(lines.isEmpty() ? killed.target(EVENTS, new Target.AtMost(1_000)) : killed);
+              .with(HANDLER, job, "killed");
+      lines.add(lines.isEmpty() ? killed.target(HANDLER, new Target.AtMost(1_000)) : killed);
       lines.add(
-          Line.of(name + "-silent", "  the node falls silent", "ms").with(EVENTS, job, "silent"));
+          Line.of(name + "-silent", "  the node falls silent", "ms").with(HANDLER, job, "silent"));
     }
     return new Row(
         "cluster-failover",
@@ -115,31 +115,31 @@ final class ClusterRows {
         Row.Processes.ONE,
         List.of(
             Line.of("deploy-requests", "short requests during a deploy", "")
-                .with(EVENTS, job, "requests"),
-            Line.of("deploy-median", "  their time, median", "ms").with(EVENTS, job, "median"),
-            Line.of("deploy-p99", "  99th percentile", "ms").with(EVENTS, job, "p99"),
+                .with(HANDLER, job, "requests"),
+            Line.of("deploy-median", "  their time, median", "ms").with(HANDLER, job, "median"),
+            Line.of("deploy-p99", "  99th percentile", "ms").with(HANDLER, job, "p99"),
             Line.of("deploy-slowest", "  the slowest", "ms")
-                .with(EVENTS, job, "slowest")
-                .target(EVENTS, new Target.AtMost(1_000)),
+                .with(HANDLER, job, "slowest")
+                .target(HANDLER, new Target.AtMost(1_000)),
             Line.of("deploy-failed", "  failed requests", "")
-                .with(EVENTS, job, "failed")
-                .target(EVENTS, none),
+                .with(HANDLER, job, "failed")
+                .target(HANDLER, none),
             Line.of("deploy-repeated", "  steps that ran twice", "")
-                .with(EVENTS, job, "repeated")
-                .target(EVENTS, none),
+                .with(HANDLER, job, "repeated")
+                .target(HANDLER, none),
             Line.of("deploy-actors-join", "actors without workflows: slowest ask at a join", "ms")
-                .with(EVENTS, actors, "cold-join-ask"),
+                .with(HANDLER, actors, "cold-join-ask"),
             Line.of("deploy-actors-warm-join", "  if the JVM is warm", "ms")
-                .with(EVENTS, actors, "warm-join-ask"),
+                .with(HANDLER, actors, "warm-join-ask"),
             Line.of("deploy-actors-leave", "  slowest ask at a leave", "ms")
-                .with(EVENTS, actors, "cold-leave-ask"),
+                .with(HANDLER, actors, "cold-leave-ask"),
             Line.of("deploy-actors-start", "  start of the new process", "ms")
-                .with(EVENTS, actors, "cold-join-time"),
+                .with(HANDLER, actors, "cold-join-time"),
             Line.of("deploy-actors-shutdown", "  its shutdown", "ms")
-                .with(EVENTS, actors, "cold-leave-time"),
+                .with(HANDLER, actors, "cold-leave-time"),
             Line.of("deploy-actors-failed", "  failed asks", "")
-                .with(EVENTS, actors, "failed")
-                .target(EVENTS, none)));
+                .with(HANDLER, actors, "failed")
+                .target(HANDLER, none)));
   }
 
   private static Row idle() {
@@ -152,10 +152,10 @@ final class ClusterRows {
         String name = "cluster-idle-" + engine + "-" + size;
         lines.add(
             Line.of(name, "%s, %d idle nodes: messages of a member".formatted(engine, size), "1/s")
-                .with(EVENTS, job, "member-" + size));
+                .with(HANDLER, job, "member-" + size));
         lines.add(
             Line.of(name + "-busiest", "  of the busiest node", "1/s")
-                .with(EVENTS, job, "busiest-" + size));
+                .with(HANDLER, job, "busiest-" + size));
       }
     }
     return new Row(
@@ -182,7 +182,7 @@ final class ClusterRows {
 
   private static Line change(Job job, String metric, String title, String unit, double most) {
     return Line.of("cluster-changes-" + metric, title, unit)
-        .with(EVENTS, job, metric)
-        .target(EVENTS, new Target.AtMost(most));
+        .with(HANDLER, job, metric)
+        .target(HANDLER, new Target.AtMost(most));
   }
 }

@@ -26,7 +26,7 @@ final class CooperationRow {
 
   private static Line line(String key, String title, String unit, Target... targets) {
     Line line = Line.of(key, title, unit);
-    for (Side side : List.of(Side.EVENTS, Side.LOOP)) {
+    for (Side side : List.of(Side.HANDLER, Side.LOOP)) {
       var job = new Job.Probe(CooperationProbe.class.getName(), List.of(side.key()), List.of());
       line = line.with(side, job, key).target(side, targets);
     }

@@ -1,6 +1,6 @@
 package dev.talma.benchmarks;
 
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 
 import dev.talma.benchmarks.durable.EventsProbe;
@@ -38,13 +38,13 @@ final class DataRows {
         List.of(
             DurableRows.line(name, job, "one", "one row of 10,000, one caller", "µs"),
             DurableRows.line(name, job, "one-cost", "  in small changes", "x")
-                .target(EVENTS, target),
+                .target(HANDLER, target),
             DurableRows.line(name, job, "million", "one row of a million, one caller", "µs"),
             DurableRows.line(name, job, "million-cost", "  in small changes", "x")
-                .target(EVENTS, target),
+                .target(HANDLER, target),
             DurableRows.line(name, job, "many", "one row of 10,000, 100 actors and callers", "µs"),
             DurableRows.line(name, job, "many-cost", "  in small changes", "x")
-                .target(EVENTS, target)));
+                .target(HANDLER, target)));
   }
 
   private static Row events() {
@@ -57,16 +57,16 @@ final class DataRows {
         Row.Processes.SEVERAL,
         List.of(
             Line.of("durable-events-plain", "PostgreSQL, changes without events", "1/s")
-                .with(EVENTS, job, "plain"),
+                .with(HANDLER, job, "plain"),
             Line.of("durable-events-changes", "  with one event each", "1/s")
                 .with(PEKKO_TUNED, job, "pekko-tuned")
-                .with(EVENTS, job, "events")
-                .target(EVENTS, new Target.AtLeastRatio(PEKKO_TUNED, 1)),
+                .with(HANDLER, job, "events")
+                .target(HANDLER, new Target.AtLeastRatio(PEKKO_TUNED, 1)),
             Line.of("durable-events-projected", "  and a projection", "1/s")
-                .with(EVENTS, job, "projected"),
+                .with(HANDLER, job, "projected"),
             Line.of("durable-events-behind", "  the projection is done after", "ms")
-                .with(EVENTS, job, "behind")
-                .target(EVENTS, new Target.AtMost(200))));
+                .with(HANDLER, job, "behind")
+                .target(HANDLER, new Target.AtMost(200))));
   }
 
   private static Row kafka() {
@@ -81,7 +81,7 @@ final class DataRows {
             DurableRows.line(name, job, "plain", "PostgreSQL, plain changes", "1/s"),
             DurableRows.line(name, job, "single", "  records from Kafka, one in a change", "1/s"),
             DurableRows.line(name, job, "cost", "  time of one, in plain changes", "x")
-                .target(EVENTS, new Target.AtMost(2)),
+                .target(HANDLER, new Target.AtMost(2)),
             DurableRows.line(name, job, "usual", "  records, with the recipe's defaults", "1/s")));
   }
 
@@ -94,13 +94,13 @@ final class DataRows {
         Row.Processes.ONE,
         List.of(
             Line.of("durable-in-place-json", "a list of 1,000 records: its JSON", "µs")
-                .with(EVENTS, job, "json"),
+                .with(HANDLER, job, "json"),
             Line.of("durable-in-place-immutable", "  a change, if it is immutable", "µs")
-                .with(EVENTS, job, "immutable"),
+                .with(HANDLER, job, "immutable"),
             Line.of("durable-in-place-compare", "  ArrayList: the comparison", "µs")
-                .with(EVENTS, job, "compare"),
+                .with(HANDLER, job, "compare"),
             Line.of("durable-in-place-copy", "  ArrayList: the copy", "µs")
-                .with(EVENTS, job, "copy")));
+                .with(HANDLER, job, "copy")));
   }
 
   private static Row find() {
@@ -123,7 +123,8 @@ final class DataRows {
     return Stream.of(
         DurableRows.line(name, job, "small", title + ", a page of find among 100,000", "ms"),
         DurableRows.line(name, job, "large", "  among 1,000,000", "ms"),
-        DurableRows.line(name, job, "growth", "  ratio", "x").target(EVENTS, new Target.AtMost(2)));
+        DurableRows.line(name, job, "growth", "  ratio", "x")
+            .target(HANDLER, new Target.AtMost(2)));
   }
 
   private static Row rehearsal() {
@@ -147,6 +148,6 @@ final class DataRows {
         DurableRows.line(name, job, "large", title + ", 1,000,000 states, 100,000 workflows", "s"),
         DurableRows.line(name, job, "small", "  a tenth of them", "s"),
         DurableRows.line(name, job, "growth", "  ratio", "x")
-            .target(EVENTS, new Target.AtMost(12)));
+            .target(HANDLER, new Target.AtMost(12)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
-import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.GROUPS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO_TUNED;
@@ -25,11 +25,11 @@ final class DurableRows {
 
   static Stream<Row> all() {
     return Stream.of(
-        row("sqlite", "SQLite", List.of(EVENTS), HALF_OF_GROUPS),
+        row("sqlite", "SQLite", List.of(HANDLER), HALF_OF_GROUPS),
         row(
             "postgres",
             "PostgreSQL",
-            List.of(PEKKO, PEKKO_EVENTS, PEKKO_TUNED, EVENTS),
+            List.of(PEKKO, PEKKO_EVENTS, PEKKO_TUNED, HANDLER),
             HALF_OF_GROUPS,
             new Target.AtLeastRatio(PEKKO, 5),
             new Target.AtLeastRatio(PEKKO_TUNED, 2.3)),
@@ -62,8 +62,8 @@ final class DurableRows {
         line(name, job, "small", title + ": 100,000", "1/s"),
         line(name, job, "large", "  1,000,000", "1/s"),
         line(name, job, "growth", "  time for ten times as many", "x")
-            .target(EVENTS, new Target.AtMost(12)),
-        work.equals("reminders") ? cost.target(EVENTS, new Target.AtMost(5)) : cost,
+            .target(HANDLER, new Target.AtMost(12)),
+        work.equals("reminders") ? cost.target(HANDLER, new Target.AtMost(5)) : cost,
         line(name, job, "wait", "  longest wait for another actor", "ms"));
   }
 
@@ -78,16 +78,16 @@ final class DurableRows {
         Row.Processes.SEVERAL,
         List.of(
             line(name, job, "messages", title + ", stored messages between actors", "1/s"),
-            line(name, job, "messages-cost", asChanges, "x").target(EVENTS, new Target.AtMost(4)),
+            line(name, job, "messages-cost", asChanges, "x").target(HANDLER, new Target.AtMost(4)),
             line(name, job, "once", title + ", askOnce", "1/s"),
-            line(name, job, "once-cost", asChanges, "x").target(EVENTS, new Target.AtMost(4)),
+            line(name, job, "once-cost", asChanges, "x").target(HANDLER, new Target.AtMost(4)),
             line(name, job, "alone", title + ", a single caller: time until the reply", "ms"),
             line(name, job, "alone-cost", "  time, in single commits of JDBC", "x")
-                .target(EVENTS, new Target.AtMost(2))));
+                .target(HANDLER, new Target.AtMost(2))));
   }
 
   static Line line(String row, Job job, String metric, String title, String unit) {
-    return Line.of(row + "-" + metric, title, unit).with(EVENTS, job, metric);
+    return Line.of(row + "-" + metric, title, unit).with(HANDLER, job, metric);
   }
 
   /// @param actors the compared systems that have actors; the other systems write to the database
@@ -101,7 +101,7 @@ final class DurableRows {
         Line.of(name + "-changes", title + ", 1,000 durable actors: changes", "1/s")
             .with(GROUPS, job, GROUPS.key())
             .with(SINGLE, job, SINGLE.key())
-            .target(EVENTS, targets);
+            .target(HANDLER, targets);
     var median = Line.of(name + "-median", "  time until the reply, median", "ms");
     var slow = Line.of(name + "-slow", "  99th percentile", "ms");
     for (var side : actors) {

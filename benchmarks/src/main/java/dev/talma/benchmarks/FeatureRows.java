@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.BASELINE;
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 
 import dev.talma.benchmarks.workload.FeaturesProbe;
 import dev.talma.benchmarks.workload.InstrumentsProbe;
@@ -27,10 +27,10 @@ final class FeatureRows {
         Row.Processes.SEVERAL,
         List.of(
             beside("message", Setup.METRICS, "a message, with metrics")
-                .target(EVENTS, new Target.Ratio(BASELINE, 1.5)),
+                .target(HANDLER, new Target.Ratio(BASELINE, 1.5)),
             beside("message", Setup.TRACING, "a message, with tracing, outside of a trace"),
             beside("message", Setup.UNSAMPLED, "a message in an unsampled trace")
-                .target(EVENTS, new Target.Ratio(BASELINE, 3)),
+                .target(HANDLER, new Target.Ratio(BASELINE, 3)),
             beside("message", Setup.SAMPLED, "a message in a sampled trace"),
             beside("ask", Setup.METRICS, "an ask, with metrics"),
             beside("ask", Setup.UNSAMPLED, "an ask in an unsampled trace"),
@@ -44,7 +44,7 @@ final class FeatureRows {
     String key = "instruments-" + metric + "-" + setup.name().toLowerCase(Locale.ROOT);
     return Line.of(key, title, metric.endsWith("-bytes") ? "B" : "ns")
         .with(BASELINE, job(InstrumentsProbe.class, Setup.BARE.name()), metric)
-        .with(EVENTS, job(InstrumentsProbe.class, setup.name()), metric);
+        .with(HANDLER, job(InstrumentsProbe.class, setup.name()), metric);
   }
 
   private static Row features() {
@@ -67,7 +67,7 @@ final class FeatureRows {
   }
 
   private static Line feature(String key, String title, String unit) {
-    return Line.of(key, title, unit).with(EVENTS, job(FeaturesProbe.class, key), key);
+    return Line.of(key, title, unit).with(HANDLER, job(FeaturesProbe.class, key), key);
   }
 
   private static Job job(Class<?> probe, String argument) {

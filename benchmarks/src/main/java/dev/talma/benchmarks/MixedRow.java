@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.BEAM;
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 
@@ -13,8 +13,8 @@ import java.util.List;
 /// The row of the benchmark table that measures short calls beside busy actors.
 final class MixedRow {
   private static final String NAME = "mixed";
-  private static final List<Side> TALMA = List.of(EVENTS, LOOP);
-  private static final List<Side> ALL = List.of(PEKKO, EVENTS, LOOP, BEAM);
+  private static final List<Side> TALMA = List.of(HANDLER, LOOP);
+  private static final List<Side> ALL = List.of(PEKKO, HANDLER, LOOP, BEAM);
 
   private MixedRow() {}
 
@@ -39,7 +39,7 @@ final class MixedRow {
     return List.of(
         line(name + "-median", title + ", median", "ms", sides),
         sides.contains(PEKKO)
-            ? slow.target(EVENTS, new Target.Ratio(PEKKO, 1), new Target.Ratio(BEAM, 2))
+            ? slow.target(HANDLER, new Target.Ratio(PEKKO, 1), new Target.Ratio(BEAM, 2))
             : slow,
         line(name + "-idle", "  median without the busy actors", "ms", sides));
   }

@@ -49,7 +49,7 @@ record Options(
 
         --full             more and longer measurements, for figures to publish
         --sides A,B        only these of pekko, pekko-events, pekko-tuned, dbos, dbos-25, dbos-50,
-                           events, loop, beam, beam-tuned, groups, single
+                           handler, loop, beam, beam-tuned, groups, single
         --collector NAME   g1 (the default), parallel, serial or z
         --compact-headers  with -XX:+UseCompactObjectHeaders
         --jvm OPTION       one more option for the measured JVMs; may be repeated

@@ -35,7 +35,7 @@ final class OverloadRows {
       }
       lines.add(
           of(Line.of("recovery-" + service, "  normal again after", "s"), service, "recovery-500")
-              .target(Side.EVENTS, new Target.AtMost(15)));
+              .target(Side.HANDLER, new Target.AtMost(15)));
     }
     return new Row(
         "overload",
@@ -46,7 +46,7 @@ final class OverloadRows {
   }
 
   private static Line of(Line line, String service, String metric) {
-    Line own = line.with(Side.EVENTS, job(service), metric);
+    Line own = line.with(Side.HANDLER, job(service), metric);
     return service.equals("one") ? own.with(Side.PEKKO, job("pekko"), metric) : own;
   }
 

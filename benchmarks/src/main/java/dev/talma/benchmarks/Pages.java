@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.DBOS;
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 
@@ -104,7 +104,7 @@ final class Pages {
   }
 
   private String beside(String title, String key, Side library) {
-    return beside(title, key, EVENTS, library);
+    return beside(title, key, HANDLER, library);
   }
 
   /// {@return a row with Talma's figure, and with that of the peer's best set-up}

@@ -47,7 +47,7 @@ record Plot(String title, String axis, Spacing spacing, String caption, List<Ser
     for (var key : report.keys()) {
       var parts = List.of(key.split("-", -1));
       boolean isScale = key.startsWith(ScaleRow.KEY);
-      for (var side : List.of(Side.EVENTS, Side.LOOP, Side.PEKKO)) {
+      for (var side : List.of(Side.HANDLER, Side.LOOP, Side.PEKKO)) {
         var median = report.median(key, side);
         if ((isScale || key.startsWith(OverloadRows.KEY)) && median.isPresent()) {
           var name =

@@ -48,13 +48,13 @@ final class PublishedPlots {
     var rates = new TreeMap<Integer, Double>();
     for (String key : report.keysWithPrefix(FIRST_MINUTES)) {
       int second = Integer.parseInt(key.substring(FIRST_MINUTES.length()));
-      rates.put(second, report.sample(key, Side.EVENTS).value());
+      rates.put(second, report.sample(key, Side.HANDLER).value());
     }
     return new Plot(
         "Workflows per second in a new JVM, higher is better",
         "seconds under load; each point is the rate of the last " + FirstMinutesProbe.PERIOD + " s",
         Plot.Spacing.LINEAR,
         report.caption("publish"),
-        List.of(new Plot.Series("Talma", Color.of(Side.EVENTS), rates)));
+        List.of(new Plot.Series("Talma", Color.of(Side.HANDLER), rates)));
   }
 }

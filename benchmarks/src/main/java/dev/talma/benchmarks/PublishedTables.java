@@ -6,8 +6,8 @@ import static dev.talma.benchmarks.Side.BEAM_TUNED;
 import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_25;
 import static dev.talma.benchmarks.Side.DBOS_50;
-import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.GROUPS;
+import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 /// The tables of the page about performance. Their rows have to be measured within an hour on two
 /// cores. A row that a peer wins stays.
 final class PublishedTables {
-  private static final Column TALMA = new Column(EVENTS, "Talma");
+  private static final Column TALMA = new Column(HANDLER, "Talma");
   private static final List<Column> ON_THE_JVM =
-      List.of(column(PEKKO), column(LOOP), column(EVENTS));
+      List.of(column(PEKKO), column(LOOP), column(HANDLER));
   private static final List<Column> WITH_THE_BEAM =
-      List.of(column(PEKKO), column(PEKKO_TUNED), column(LOOP), column(EVENTS), column(BEAM));
+      List.of(column(PEKKO), column(PEKKO_TUNED), column(LOOP), column(HANDLER), column(BEAM));
   private static final List<Column> WITH_THE_TUNED_BEAM =
       Stream.concat(WITH_THE_BEAM.stream(), Stream.of(column(BEAM_TUNED))).toList();
 
@@ -66,7 +66,7 @@ final class PublishedTables {
   static PublishedTable instruments() {
     return new PublishedTable(
         "instruments",
-        List.of(new Column(Side.BASELINE, "without instruments"), new Column(EVENTS, "with them")),
+        List.of(new Column(Side.BASELINE, "without instruments"), new Column(HANDLER, "with them")),
         FeatureRows.instruments().lines().stream().map(it -> entry(it.title(), it.key())).toList());
   }
 

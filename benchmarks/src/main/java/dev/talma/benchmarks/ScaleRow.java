@@ -11,20 +11,20 @@ final class ScaleRow {
   /// The beginning of the key of each line. The number of actors follows.
   static final String KEY = "scale-";
 
-  private static final int MOST_EVENTS = 1_000_000;
+  private static final int MAX_HANDLERS = 1_000_000;
   private static final int MOST_LOOP = 100_000; // each has a thread, so they need more memory
 
   private ScaleRow() {}
 
   static Row row() {
     var lines = new ArrayList<Line>();
-    for (int actors = 1; actors <= MOST_EVENTS; actors *= 10) {
+    for (int actors = 1; actors <= MAX_HANDLERS; actors *= 10) {
       var title =
           String.format(
               Locale.ROOT, actors == 1 ? "message among %d actor" : "  %,d actors", actors);
       var line =
           Line.of(KEY + actors, title, "ns")
-              .with(Side.EVENTS, job(Side.EVENTS, 1, MOST_EVENTS, "shuffled"), "" + actors);
+              .with(Side.HANDLER, job(Side.HANDLER, 1, MAX_HANDLERS, "shuffled"), "" + actors);
       lines.add(
           actors <= MOST_LOOP
               ? line.with(Side.LOOP, job(Side.LOOP, 1, MOST_LOOP, "shuffled"), "" + actors)
@@ -33,9 +33,9 @@ final class ScaleRow {
     lines.add(
         Line.of("ordered-scale", "    visited as they lie in memory", "ns")
             .with(
-                Side.EVENTS,
-                job(Side.EVENTS, MOST_EVENTS, MOST_EVENTS, "ordered"),
-                "" + MOST_EVENTS));
+                Side.HANDLER,
+                job(Side.HANDLER, MAX_HANDLERS, MAX_HANDLERS, "ordered"),
+                "" + MAX_HANDLERS));
     return new Row(
         "scale",
         "one token visits 1 to 1,000,000 idle actors in turn; ns per message",
@@ -55,7 +55,7 @@ final class ScaleRow {
                     "calls-" + sample,
                     String.format(Locale.ROOT, "%s, among %,d", call, size),
                     "µs")
-                .with(Side.EVENTS, job, sample));
+                .with(Side.HANDLER, job, sample));
       }
     }
     return new Row(

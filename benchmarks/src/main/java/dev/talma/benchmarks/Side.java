@@ -20,7 +20,7 @@ enum Side {
   SINK("Reactor sink"),
   /// Another version or set-up of Talma, such as the last release, or a system without instruments.
   BASELINE("Talma baseline"),
-  EVENTS("Talma handler"),
+  HANDLER("Talma handler"),
   LOOP("Talma loop"),
   BEAM("BEAM"),
   /// The BEAM with its [best flags][Tuning] for the row.
@@ -58,6 +58,6 @@ enum Side {
 
   /// {@return whether this system is one of the two styles of Talma}
   boolean isTalma() {
-    return this == EVENTS || this == LOOP;
+    return this == HANDLER || this == LOOP;
   }
 }

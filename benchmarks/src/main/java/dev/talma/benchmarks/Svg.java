@@ -36,7 +36,7 @@ final class Svg {
     /// {@return the color that a system has in all plots, whatever its set-up}
     static Color of(Side side) {
       return switch (side) {
-        case EVENTS -> BLUE;
+        case HANDLER -> BLUE;
         case LOOP -> SKY;
         case PEKKO, PEKKO_EVENTS, PEKKO_TUNED -> ORANGE;
         case DBOS, DBOS_25, DBOS_50 -> GREEN;

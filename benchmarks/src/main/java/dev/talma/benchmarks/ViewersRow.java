@@ -34,10 +34,10 @@ final class ViewersRow {
     return List.of(
         Line.of("viewers-" + metric, title, unit)
             .with(Side.SINK, job("sink"), metric)
-            .with(Side.EVENTS, job("local"), metric)
-            .target(Side.EVENTS, targets),
+            .with(Side.HANDLER, job("local"), metric)
+            .target(Side.HANDLER, targets),
         Line.of("viewers-remote-" + metric, "    with the actor on another node", unit)
-            .with(Side.EVENTS, job("remote"), metric));
+            .with(Side.HANDLER, job("remote"), metric));
   }
 
   private static Job job(String source) {

@@ -2,7 +2,7 @@ package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
-import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.HANDLER;
 
 import dev.talma.benchmarks.durable.ChildrenProbe;
 import dev.talma.benchmarks.durable.CpuProbe;
@@ -55,7 +55,7 @@ final class WorkflowRows {
 
   private static Line line(Job job, String metric, String title, String unit) {
     Line line = Line.of("workflows-" + metric, title, unit);
-    for (Side side : List.of(DBOS, Side.DBOS_25, DBOS_50, EVENTS, Side.GROUPS)) {
+    for (Side side : List.of(DBOS, Side.DBOS_25, DBOS_50, HANDLER, Side.GROUPS)) {
       line = line.with(side, job, side.key() + "-" + metric);
     }
     return line;
@@ -63,7 +63,7 @@ final class WorkflowRows {
 
   private static Line atLeast(double ratio, Line line) {
     return line.target(
-        EVENTS,
+        HANDLER,
         new Target.AtLeastRatio(DBOS, ratio),
         new Target.AtLeastRatio(Side.DBOS_25, ratio),
         new Target.AtLeastRatio(DBOS_50, ratio));
@@ -93,7 +93,8 @@ final class WorkflowRows {
 
   private static Line shop(Job job, String place, String metric, String title, String unit) {
     Line line =
-        Line.of("shop-" + place + "-" + metric, title, unit).with(EVENTS, job, "events-" + metric);
+        Line.of("shop-" + place + "-" + metric, title, unit)
+            .with(HANDLER, job, "handler-" + metric);
     return System.getenv(ShopProbe.BASELINE) == null
         ? line
         : line.with(Side.BASELINE, job, "baseline-" + metric);
@@ -112,11 +113,11 @@ final class WorkflowRows {
             DurableRows.line(name, job, "workflow", "CPU time of a workflow of three steps", "µs"),
             DurableRows.line(name, job, "workflow-server", "  in PostgreSQL", "µs"),
             DurableRows.line(name, job, "workflow-cost", "  in small changes", "x")
-                .target(EVENTS, new Target.AtMost(6)),
+                .target(HANDLER, new Target.AtMost(6)),
             DurableRows.line(name, job, "large", "CPU time of a change of 100 kB", "µs"),
             DurableRows.line(name, job, "large-server", "  in PostgreSQL", "µs"),
             DurableRows.line(name, job, "large-cost", "  in small changes", "x")
-                .target(EVENTS, new Target.AtMost(15))));
+                .target(HANDLER, new Target.AtMost(15))));
   }
 
   private static Row distance() {
@@ -133,11 +134,11 @@ final class WorkflowRows {
             DurableRows.line(name, job, "median", "a workflow of three steps, median", "ms")
                 .with(DBOS, job, "dbos-median"),
             DurableRows.line(name, job, "trips", "  in round trips", "x")
-                .target(EVENTS, new Target.AtMost(5)),
+                .target(HANDLER, new Target.AtMost(5)),
             DurableRows.line(name, job, "slow", "  99th percentile", "ms")
                 .with(DBOS, job, "dbos-slow"),
             DurableRows.line(name, job, "tail", "  in medians", "x")
-                .target(EVENTS, new Target.AtMost(2))));
+                .target(HANDLER, new Target.AtMost(2))));
   }
 
   private static Row signals() {
@@ -153,7 +154,7 @@ final class WorkflowRows {
             Line.of(name, "workflows that continue after a signal, 200 callers", "1/s")
                 .with(DBOS, job, "dbos-rate")
                 .with(DBOS_50, job, "dbos-50-rate")
-                .with(EVENTS, job, "events-rate")));
+                .with(HANDLER, job, "handler-rate")));
   }
 
   private static Row sizes() {
@@ -172,10 +173,10 @@ final class WorkflowRows {
             size(job, "short", "PostgreSQL's log for 100 steps of 1 kB", "kB"),
             size(job, "long", "  for 400 steps", "kB"),
             size(job, "growth", "  four times the steps", "x")
-                .target(EVENTS, new Target.AtMost(4.4)),
+                .target(HANDLER, new Target.AtMost(4.4)),
             size(job, "started", "100,000 sleeping workflows: starts", "1/s"),
             size(job, "heap", "  heap while they sleep", "MB")
-                .target(EVENTS, new Target.AtMost(128)),
+                .target(HANDLER, new Target.AtMost(128)),
             size(job, "woken", "  all due at once: ends", "1/s")));
   }
 
@@ -214,7 +215,7 @@ final class WorkflowRows {
             DurableRows.line(name, job, "small", "the end of one of 1,000 children", "ms"),
             DurableRows.line(name, job, "large", "  of 10,000", "ms"),
             DurableRows.line(name, job, "growth", "  with ten times the children", "x")
-                .target(EVENTS, new Target.AtMost(1.5))));
+                .target(HANDLER, new Target.AtMost(1.5))));
   }
 
   private static Row queue() {
@@ -231,9 +232,9 @@ final class WorkflowRows {
         Row.Processes.ONE,
         List.of(
             queued(job, "started", "a million queued workflows: starts", "1/s"),
-            queued(job, "heap", "  heap", "MB").target(EVENTS, new Target.AtMost(256)),
+            queued(job, "heap", "  heap", "MB").target(HANDLER, new Target.AtMost(256)),
             queued(job, "restarted", "  heap after a restart", "MB")
-                .target(EVENTS, new Target.AtMost(256)),
+                .target(HANDLER, new Target.AtMost(256)),
             queued(job, "ended", "  100 at a time: ends", "1/s")));
   }
 
@@ -247,11 +248,11 @@ final class WorkflowRows {
         Row.Processes.ONE,
         List.of(
             Line.of("workflows-limit-plain", "steps without a limit", "1/s")
-                .with(EVENTS, job, "plain"),
+                .with(HANDLER, job, "plain"),
             Line.of("workflows-limit-roomy", "  with a limit that has room", "1/s")
-                .with(EVENTS, job, "roomy"),
+                .with(HANDLER, job, "roomy"),
             Line.of("workflows-limit-full", "  with a full limit", "1/s")
-                .with(EVENTS, job, "full")));
+                .with(HANDLER, job, "full")));
   }
 
   private static Row backlog() {
@@ -268,21 +269,21 @@ final class WorkflowRows {
         Row.Processes.ONE,
         List.of(
             Line.of("workflows-backlog-small", "a backlog of 100,000: ends", "1/s")
-                .with(EVENTS, job, "small"),
-            Line.of("workflows-backlog-large", "  of a million", "1/s").with(EVENTS, job, "large"),
+                .with(HANDLER, job, "small"),
+            Line.of("workflows-backlog-large", "  of a million", "1/s").with(HANDLER, job, "large"),
             Line.of("workflows-backlog-growth", "  time for ten times as many", "x")
-                .with(EVENTS, job, "growth")
-                .target(EVENTS, new Target.AtMost(12)),
+                .with(HANDLER, job, "growth")
+                .target(HANDLER, new Target.AtMost(12)),
             Line.of("workflows-backlog-heap", "  heap", "MB")
-                .with(EVENTS, job, "heap")
-                .target(EVENTS, new Target.AtMost(256))));
+                .with(HANDLER, job, "heap")
+                .target(HANDLER, new Target.AtMost(256))));
   }
 
   private static Line queued(Job job, String metric, String title, String unit) {
-    return Line.of("workflows-queue-" + metric, title, unit).with(EVENTS, job, metric);
+    return Line.of("workflows-queue-" + metric, title, unit).with(HANDLER, job, metric);
   }
 
   private static Line size(Job job, String metric, String title, String unit) {
-    return Line.of("workflows-size-" + metric, title, unit).with(EVENTS, job, metric);
+    return Line.of("workflows-size-" + metric, title, unit).with(HANDLER, job, metric);
   }
 }

@@ -69,9 +69,9 @@ final class OptionsTest {
   void options_may_stand_anywhere() {
     var options =
         Options.parse(
-            "--full", "ring", "--sides", "events,beam", "--json", "out.json", "--collector", "z");
+            "--full", "ring", "--sides", "handler,beam", "--json", "out.json", "--collector", "z");
     assertEquals(Effort.FULL, options.effort());
-    assertEquals(Set.of(Side.EVENTS, Side.BEAM), options.sides());
+    assertEquals(Set.of(Side.HANDLER, Side.BEAM), options.sides());
     assertEquals(Optional.of(Path.of("out.json")), options.json());
     assertTrue(options.forks().of(List.of()).contains("-XX:+UseZGC"));
     assertEquals(List.of("ring"), options.rows().stream().map(Row::name).toList());

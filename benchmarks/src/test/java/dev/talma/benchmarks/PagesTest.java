@@ -26,7 +26,7 @@ final class PagesTest {
   private static final PublishedTable TABLE =
       new PublishedTable(
           "test",
-          List.of(new Column(Side.PEKKO, "peer"), new Column(Side.EVENTS, "own")),
+          List.of(new Column(Side.PEKKO, "peer"), new Column(Side.HANDLER, "own")),
           List.of(new Entry("row", "key")));
 
   private static Cell measured(double value, boolean atLeast) {
@@ -34,7 +34,7 @@ final class PagesTest {
   }
 
   private static Report report(String key, String unit, Side side, Cell peer) {
-    Map<Side, Cell> cells = Map.of(side, peer, Side.EVENTS, measured(20, false));
+    Map<Side, Cell> cells = Map.of(side, peer, Side.HANDLER, measured(20, false));
     return report(List.of(new Result(Line.of(key, "title", unit), cells)));
   }
 

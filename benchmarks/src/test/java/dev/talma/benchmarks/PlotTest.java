@@ -33,7 +33,7 @@ final class PlotTest {
   @Test
   void plotShowsBothStylesOfReport() throws Exception {
     var line = ScaleRow.row().lines().getFirst();
-    var json = report(line, Map.of(Side.EVENTS, measured(80), Side.LOOP, measured(320)));
+    var json = report(line, Map.of(Side.HANDLER, measured(80), Side.LOOP, measured(320)));
     var svg =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
@@ -46,7 +46,7 @@ final class PlotTest {
     var json =
         report(
             Line.of("heap", "heap", unit),
-            Map.of(Side.EVENTS, measured(80), Side.PEKKO, measured(320)));
+            Map.of(Side.HANDLER, measured(80), Side.PEKKO, measured(320)));
     var svg =
         new BarPlot("title", PublishedTables.messages(), List.of("heap")).svg(new Report(json));
     return XPathFactory.newDefaultInstance()
@@ -69,7 +69,7 @@ final class PlotTest {
 
   @Test
   void reportWithoutScaleIsRefused() {
-    var json = report(Line.of("ring", "ring", "ns"), Map.of(Side.EVENTS, measured(80)));
+    var json = report(Line.of("ring", "ring", "ns"), Map.of(Side.HANDLER, measured(80)));
     assertThrows(Options.UsageException.class, () -> Plot.of(json));
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class TableTest {
   private static final Line LINE =
       Line.of("line", "a line", "ns")
-          .target(Side.EVENTS, new Target.Ratio(Side.PEKKO, 0.5))
+          .target(Side.HANDLER, new Target.Ratio(Side.PEKKO, 0.5))
           .target(Side.LOOP, new Target.Ratio(Side.PEKKO, 2), new Target.Ratio(Side.BEAM, 1));
 
   private final Table table = new Table(EnumSet.allOf(Side.class), true);
@@ -38,7 +38,7 @@ final class TableTest {
             LINE,
             Map.of(
                 Side.PEKKO, measured(100, 2_000, 1_000),
-                Side.EVENTS, measured(400),
+                Side.HANDLER, measured(400),
                 Side.LOOP, measured(1_500),
                 Side.BEAM, measured(1_200))));
     assertEquals(
@@ -68,7 +68,7 @@ final class TableTest {
             LINE,
             Map.of(
                 Side.PEKKO, measured(1_000),
-                Side.EVENTS, measured(600),
+                Side.HANDLER, measured(600),
                 Side.LOOP, measured(1_500))));
     assertTrue(lines().get(1).endsWith("miss 1.2×  ok"), table.toString());
   }
@@ -77,16 +77,16 @@ final class TableTest {
   void line_whose_higher_figures_are_better_misses_target_below_it() {
     var line =
         Line.of("line", "changes", "1/s")
-            .target(Side.EVENTS, new Target.AtLeastRatio(Side.GROUPS, 0.5));
-    table.add(new Result(line, Map.of(Side.EVENTS, measured(600), Side.GROUPS, measured(1_000))));
-    table.add(new Result(line, Map.of(Side.EVENTS, measured(250), Side.GROUPS, measured(1_000))));
+            .target(Side.HANDLER, new Target.AtLeastRatio(Side.GROUPS, 0.5));
+    table.add(new Result(line, Map.of(Side.HANDLER, measured(600), Side.GROUPS, measured(1_000))));
+    table.add(new Result(line, Map.of(Side.HANDLER, measured(250), Side.GROUPS, measured(1_000))));
     assertEquals(List.of("≥ 0.5 JDBC groups", "ok"), columns(1).subList(5, 7));
     assertEquals(List.of("0.25", "≥ 0.5 JDBC groups", "miss 2.0×"), columns(2).subList(4, 7));
   }
 
   @Test
   void side_without_any_figure_has_no_column() {
-    table.add(new Result(LINE, Map.of(Side.EVENTS, measured(1))));
+    table.add(new Result(LINE, Map.of(Side.HANDLER, measured(1))));
     assertEquals(List.of("Talma handler", "targets"), columns(0).subList(1, 3));
   }
 
@@ -97,7 +97,7 @@ final class TableTest {
             LINE,
             Map.of(
                 Side.PEKKO, new Cell.Measured(List.of(new Sample(3_000, true))),
-                Side.EVENTS, measured(300),
+                Side.HANDLER, measured(300),
                 Side.LOOP, measured(300))));
     assertTrue(lines().get(1).contains("> 3,000"), table.toString());
     assertTrue(lines().get(1).contains("< 0.10"), table.toString());
@@ -106,8 +106,8 @@ final class TableTest {
   @Test
   void a_failure_is_no_figure_and_is_explained_once() {
     var failed = new Cell.Failed("it broke");
-    table.add(new Result(LINE, Map.of(Side.EVENTS, failed)));
-    table.add(new Result(LINE, Map.of(Side.EVENTS, failed)));
+    table.add(new Result(LINE, Map.of(Side.HANDLER, failed)));
+    table.add(new Result(LINE, Map.of(Side.HANDLER, failed)));
     assertTrue(table.hasFailures());
     assertTrue(lines().get(1).contains("failed"), table.toString());
     assertEquals("  Talma handler: it broke (line, line)", lines().getLast());
@@ -116,7 +116,7 @@ final class TableTest {
   @Test
   void tableForUsersShowsNoTargets() {
     var plain = new Table(EnumSet.allOf(Side.class), false);
-    plain.add(new Result(LINE, Map.of(Side.PEKKO, measured(1_000), Side.EVENTS, measured(600))));
+    plain.add(new Result(LINE, Map.of(Side.PEKKO, measured(1_000), Side.HANDLER, measured(600))));
     assertTrue(plain.toString().endsWith("0.60\n"), plain::toString);
   }
 }

@@ -12,12 +12,12 @@ interface Client extends AutoCloseable {
 
   /// {@return a client that is connected to the server}
   ///
-  /// @param side the system to measure: `pekko` or `events`
+  /// @param side the system to measure: `pekko` or `handler`
   static Client connect(String side, Optional<Certificates> certificates, String server)
       throws InterruptedException {
     return switch (side) {
       case "pekko" -> PekkoSide.connect(certificates, server);
-      case "events" -> TalmaSide.connect(certificates, server);
+      case "handler" -> TalmaSide.connect(certificates, server);
       default -> throw new IllegalArgumentException(side);
     };
   }

@@ -14,7 +14,7 @@ public final class FirstMessagesProbe {
 
   /// Measures one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko` or `events`
+  /// @param args the system to measure: `pekko` or `handler`
   public static void main(String... args) throws Exception {
     try (var server = new ServerProcess(args[0], Optional.empty())) {
       var load = new Load(Client.connect(args[0], Optional.empty(), server.address()));

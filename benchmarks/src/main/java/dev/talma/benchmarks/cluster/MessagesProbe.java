@@ -20,7 +20,7 @@ public final class MessagesProbe {
 
   /// Measures one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko` or `events`; `plain` or `tls`; the number of rounds
+  /// @param args the system to measure: `pekko` or `handler`; `plain` or `tls`; the number of rounds
   public static void main(String... args) throws Exception {
     var directory = Files.createTempDirectory("talma-bench-");
     try {

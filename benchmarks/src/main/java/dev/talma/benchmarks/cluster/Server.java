@@ -14,7 +14,7 @@ public final class Server {
 
   /// Starts the server.
   ///
-  /// @param args the system to measure: `pekko` or `events`; the directory of the certificate, if
+  /// @param args the system to measure: `pekko` or `handler`; the directory of the certificate, if
   ///   there is one
   public static void main(String... args) throws IOException {
     Optional<Certificates> certificates =
@@ -22,7 +22,7 @@ public final class Server {
     var address =
         switch (args[0]) {
           case "pekko" -> PekkoSide.serve(certificates);
-          case "events" -> TalmaSide.serve(certificates);
+          case "handler" -> TalmaSide.serve(certificates);
           default -> throw new IllegalArgumentException(args[0]);
         };
     System.out.println(READY + address);

@@ -10,7 +10,7 @@ import java.util.List;
 /// database stores changes without actors. All compared systems take turns in this process, on one
 /// database.
 ///
-/// In each round, prints `sample SIDE N`, the changes per second, for the systems `events`,
+/// In each round, prints `sample SIDE N`, the changes per second, for the systems `handler`,
 /// `groups` and `single`, and on PostgreSQL also `pekko`, `pekko-events` and `pekko-tuned`. For actors, prints
 /// `sample SIDE-median MS` and `sample SIDE-slow MS`, too: the median and the 99th percentile of
 /// the time until the reply. [dev.talma.benchmarks.Main] runs this program in a new JVM.
@@ -60,7 +60,7 @@ public final class DurableProbe {
         var single = Writers.ofSingleChanges(database, store);
         var talma = new TalmaAccounts(store)) {
       var sides = new ArrayList<>(others);
-      sides.add(new Actors("events", talma));
+      sides.add(new Actors("handler", talma));
       WARM_UP.run(() -> {
         for (var side : sides) {
           var _ = Callers.run(side.accounts, ROUND);

@@ -61,7 +61,7 @@ public final class MixedProbe {
 
   /// Runs the measurement.
   ///
-  /// @param args `events`, `loop` or `pekko`, and the number of rounds
+  /// @param args `handler`, `loop` or `pekko`, and the number of rounds
   public static void main(String... args) throws Exception {
     int rounds = Integer.parseInt(args[1]);
     if (args[0].equals("pekko")) {

@@ -21,7 +21,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Measures a shop that uses many features at once. The engines take turns in this process, on one
 /// database.
 ///
-/// In each round, prints `sample SIDE-METRIC N` for the sides `events`, `baseline` and `dbos-50`. The
+/// In each round, prints `sample SIDE-METRIC N` for the sides `handler`, `baseline` and `dbos-50`. The
 /// metrics are `visit` and `order` (per second), and `visit-one` and `order-one` (the median of a single
 /// caller, in milliseconds). DBOS has only the orders.
 public final class ShopProbe {
@@ -58,11 +58,11 @@ public final class ShopProbe {
 
   private static List<Side> sides(PostgresDatabase database, String url) throws Exception {
     List<String> all = List.of(TalmaShop.VISIT, TalmaShop.ORDER);
-    database.execute("create schema events; create schema baseline");
+    database.execute("create schema handler; create schema baseline");
     List<Side> sides = new ArrayList<>();
     String jars = System.getenv(BASELINE);
     ClassLoader baseline = jars == null ? null : loaderOf(Path.of(jars));
-    sides.add(new Side("events", new TalmaShop(url + "&currentSchema=events"), all));
+    sides.add(new Side("handler", new TalmaShop(url + "&currentSchema=handler"), all));
     if (baseline != null) {
       var shop = shopOf(baseline, url + "&currentSchema=baseline");
       sides.add(new Side("baseline", shop, all));

@@ -27,7 +27,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// run one step, and waits. Each of 200 callers sends a signal, and awaits the result after a second
 /// step. Talma has passivated its workflows by then, while DBOS keeps a thread for each of them.
 ///
-/// In each round, prints the samples `events-rate`, `dbos-rate` and `dbos-50-rate` (per second).
+/// In each round, prints the samples `handler-rate`, `dbos-rate` and `dbos-50-rate` (per second).
 public final class SignalsProbe {
   private static final int WORKFLOWS = 600;
   private static final Duration WARMUP = Duration.ofMinutes(1);
@@ -152,7 +152,7 @@ public final class SignalsProbe {
                     .withAskTimeout(PATIENCE)
                     .withTypes(WAITS.actors()));
     return new Side(
-        "events",
+        "handler",
         name -> {
           var workflow = WAITS.on(system, name).start(name);
           return () -> {

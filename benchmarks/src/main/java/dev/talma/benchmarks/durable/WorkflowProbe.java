@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Measures workflows of three steps. The engines take turns in this process, on one database.
 ///
-/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-25`, `dbos-50`, `events` and `groups`. The
+/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-25`, `dbos-50`, `handler` and `groups`. The
 /// metrics are `many` and `one` (per second), `many-median` (milliseconds) and `many-log` (bytes).
 /// [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class WorkflowProbe {
@@ -33,7 +33,7 @@ public final class WorkflowProbe {
               new Side("dbos", dbos),
               new Side("dbos-25", medium),
               new Side("dbos-50", larger),
-              new Side("events", talma),
+              new Side("handler", talma),
               new Side("groups", floor));
       for (int i = -WARMUPS; i < Integer.parseInt(args[0]); i++) {
         for (Side side : sides) {

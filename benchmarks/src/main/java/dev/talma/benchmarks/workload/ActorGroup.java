@@ -12,12 +12,13 @@ interface ActorGroup {
 
   /// {@return a new group of actors}
   ///
-  /// @param side `pekko`, `events` or `loop`
+  /// @param side `pekko`, `handler` or `loop`
   /// @param size the number of actors
   static ActorGroup of(String side, int size) {
     return switch (side) {
       case "pekko" -> new PekkoGroup(size);
-      case "events" -> new TalmaGroup(size, Actor.handler(() -> (function, ctx) -> function.run()));
+      case "handler" ->
+          new TalmaGroup(size, Actor.handler(() -> (function, ctx) -> function.run()));
       case "loop" ->
           new TalmaGroup(
               size,

@@ -36,13 +36,13 @@ public class Ask {
   }
 
   @Benchmark
-  public int eventsFromThread(Events side) {
+  public int handlerFromThread(Handlers side) {
     return side.target.ask(new Get());
   }
 
   @Benchmark
   @OperationsPerInvocation(QUESTIONS)
-  public void eventsFromActor(Events side) throws InterruptedException {
+  public void handlerFromActor(Handlers side) throws InterruptedException {
     side.askFromActor();
   }
 
@@ -57,9 +57,9 @@ public class Ask {
     side.askFromActor();
   }
 
-  public static class Events extends Askers {
-    public Events() {
-      super(eventsTarget());
+  public static class Handlers extends Askers {
+    public Handlers() {
+      super(handlerTarget());
     }
 
     @Override
@@ -84,7 +84,7 @@ public class Ask {
   }
 
   /// {@return a handler that replies}
-  static Actor<Get> eventsTarget() {
+  static Actor<Get> handlerTarget() {
     return Actor.handler(() -> {
       var answers = new Answers();
       return (get, ctx) -> ctx.reply(get, answers.next());

@@ -26,7 +26,7 @@ public class AskAsync {
   }
 
   @Benchmark
-  public int events(Ask.Events side) {
+  public int handler(Ask.Handlers side) {
     return askAndJoin(() -> side.target.askAsync(new Get()));
   }
 

@@ -56,7 +56,7 @@ public class AskingActors {
 
   @Benchmark
   @OperationsPerInvocation(ASKS)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -66,9 +66,9 @@ public class AskingActors {
     side.run();
   }
 
-  public static class Events extends Askers {
-    public Events() {
-      super(Ask.eventsTarget());
+  public static class Handlers extends Askers {
+    public Handlers() {
+      super(Ask.handlerTarget());
     }
 
     @Override

@@ -33,7 +33,7 @@ public class AskingThreads {
 
   @Benchmark
   @OperationsPerInvocation(ASKS)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     run(side::ask);
   }
 
@@ -57,9 +57,9 @@ public class AskingThreads {
     Latches.await(done);
   }
 
-  public static class Events extends Named {
-    public Events() {
-      super(Ask.eventsTarget());
+  public static class Handlers extends Named {
+    public Handlers() {
+      super(Ask.handlerTarget());
     }
   }
 

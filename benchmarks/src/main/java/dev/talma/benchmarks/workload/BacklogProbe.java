@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Measures actors with full mailboxes that make one blocking ask for each message.
 ///
-/// In each round, prints `sample STYLE-SHAPE N` in nanoseconds for a message. The styles `events`
+/// In each round, prints `sample STYLE-SHAPE N` in nanoseconds for a message. The styles `handler`
 /// and `loop` take turns.
 public final class BacklogProbe {
   private static final int WARMUPS = 4;
@@ -29,14 +29,14 @@ public final class BacklogProbe {
   ///
   /// @param args the number of rounds
   public static void main(String... args) throws InterruptedException {
-    Actor<Order> events = Actor.handler(() -> (order, _) -> order.carryOut());
+    Actor<Order> handler = Actor.handler(() -> (order, _) -> order.carryOut());
     Actor<Order> loop = (mailbox, _) -> mailbox.forEach(Order::carryOut);
     for (int round = -WARMUPS; round < Integer.parseInt(args[0]); round++) {
       for (var shape : AskingActors.Shape.values()) {
-        double ofEvents = measure(shape, events, Ask.eventsTarget());
+        double ofHandler = measure(shape, handler, Ask.handlerTarget());
         double ofLoop = measure(shape, loop, Ask.loopTarget());
         if (round >= 0) {
-          System.out.println("sample events-" + shape + " " + ofEvents);
+          System.out.println("sample handler-" + shape + " " + ofHandler);
           System.out.println("sample loop-" + shape + " " + ofLoop);
         }
       }

@@ -76,7 +76,7 @@ public class Big {
 
   @Benchmark
   @OperationsPerInvocation(PINGS)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -111,8 +111,8 @@ public class Big {
     }
   }
 
-  public static class Events extends Peers {
-    public Events() {
+  public static class Handlers extends Peers {
+    public Handlers() {
       super(Actor.handler(Peer::new));
     }
   }

@@ -32,7 +32,7 @@ public final class BlockedProbe {
 
   /// Runs the measurement for one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko`, `events` or `loop`; the way to block: `sleep`,
+  /// @param args the system to measure: `pekko`, `handler` or `loop`; the way to block: `sleep`,
   ///   `lock` or `monitor`; the number of rounds
   public static void main(String... args) throws InterruptedException {
     var blocker =

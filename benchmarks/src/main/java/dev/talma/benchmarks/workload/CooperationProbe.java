@@ -67,7 +67,7 @@ public final class CooperationProbe {
 
   /// Runs the measurement for one style of the calling actors.
   ///
-  /// @param args the style: `events` or `loop`; the number of rounds
+  /// @param args the style: `handler` or `loop`; the number of rounds
   public static void main(String... args) throws InterruptedException {
     var probe = new CooperationProbe(args[0].equals("loop"));
     probe.measureAskAll(Integer.parseInt(args[1]));

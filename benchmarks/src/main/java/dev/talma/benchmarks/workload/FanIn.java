@@ -59,7 +59,7 @@ public class FanIn {
 
   @Benchmark
   @OperationsPerInvocation(MESSAGES)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -69,9 +69,9 @@ public class FanIn {
     side.run();
   }
 
-  public static class Events extends Sink {
-    public Events() {
-      super(events());
+  public static class Handlers extends Sink {
+    public Handlers() {
+      super(handler());
     }
   }
 
@@ -82,7 +82,7 @@ public class FanIn {
   }
 
   /// {@return a counting handler}
-  static Actor<ToSink> events() {
+  static Actor<ToSink> handler() {
     return Actor.handler(() -> {
       var tally = new Tally();
       return (message, ctx) -> tally.take(message);

@@ -67,7 +67,7 @@ public final class FeaturesProbe {
   }
 
   private void measure(String key, ActorSystem system) throws Exception {
-    ActorRef<Get> target = system.spawn(Ask.eventsTarget());
+    ActorRef<Get> target = system.spawn(Ask.handlerTarget());
     switch (key) {
       case "ask-async-joined" -> inHandler(key, system, () -> target.askAsync(new Get()).join());
       case "multi-call" ->

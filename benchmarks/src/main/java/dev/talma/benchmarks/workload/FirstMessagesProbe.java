@@ -19,11 +19,11 @@ public final class FirstMessagesProbe {
 
   /// Runs the measurement for one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko`, `events` or `loop`
+  /// @param args the system to measure: `pekko`, `handler` or `loop`
   public static void main(String... args) throws InterruptedException {
     switch (args[0]) {
       case "pekko" -> measure(new PekkoState() {}.spawn(FanInOnPekko.sink())::tell);
-      case "events" -> measure(start(FanIn.events()));
+      case "handler" -> measure(start(FanIn.handler()));
       case "loop" -> measure(start(FanIn.loop()));
       default -> throw new IllegalArgumentException(args[0]);
     }

@@ -34,7 +34,7 @@ public class ForkJoinCreate {
 
   @Benchmark
   @OperationsPerInvocation(CHILDREN)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -44,8 +44,8 @@ public class ForkJoinCreate {
     side.run();
   }
 
-  public static class Events extends Parent {
-    public Events() {
+  public static class Handlers extends Parent {
+    public Handlers() {
       super(
           Actor.handler(() ->
               (create, ctx) -> {

@@ -31,7 +31,7 @@ public class ForkJoinThroughput {
 
   @Benchmark
   @OperationsPerInvocation(MESSAGES)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -41,9 +41,9 @@ public class ForkJoinThroughput {
     side.run();
   }
 
-  public static class Events extends Sinks {
-    public Events() {
-      super(FanIn.events());
+  public static class Handlers extends Sinks {
+    public Handlers() {
+      super(FanIn.handler());
     }
   }
 

@@ -22,7 +22,7 @@ public final class HeapProbe {
 
   /// Runs the measurement for one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko`, `events` or `loop`
+  /// @param args the system to measure: `pekko`, `handler` or `loop`
   public static void main(String... args) throws Exception {
     switch (args[0]) {
       case "pekko" -> {
@@ -30,7 +30,7 @@ public final class HeapProbe {
         measure(side::run, side::replaceParent);
         side.close();
       }
-      case "events" -> measure(new Spawn.Events());
+      case "handler" -> measure(new Spawn.Handlers());
       case "loop" -> measure(new Spawn.Loop());
       default -> throw new IllegalArgumentException(args[0]);
     }

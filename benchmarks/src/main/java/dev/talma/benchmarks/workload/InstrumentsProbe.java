@@ -142,7 +142,7 @@ public final class InstrumentsProbe {
   }
 
   private void asks(ActorSystem system) throws Exception {
-    ActorRef<Ask.Get> target = system.spawn(Ask.eventsTarget());
+    ActorRef<Ask.Get> target = system.spawn(Ask.handlerTarget());
     ActorRef<CountDownLatch> asker =
         system.spawn(
             Actor.handler(() ->

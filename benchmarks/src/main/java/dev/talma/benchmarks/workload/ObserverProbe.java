@@ -35,7 +35,7 @@ public final class ObserverProbe {
 
   /// Runs the measurement for one style of actors.
   ///
-  /// @param args the style: `events` or `loop`; the number of rounds
+  /// @param args the style: `handler` or `loop`; the number of rounds
   public static void main(String... args) throws Exception {
     var probe =
         new ObserverProbe(args[0].equals("loop") ? ObserverProbe::loop : ObserverProbe::handler);

@@ -66,7 +66,7 @@ public class PingPong {
 
   @Benchmark
   @OperationsPerInvocation(ROUND_TRIPS)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.play();
   }
 
@@ -76,7 +76,7 @@ public class PingPong {
     side.play();
   }
 
-  public static class Events extends Pairs {
+  public static class Handlers extends Pairs {
     @Override
     Actor<ToPing> ping(ActorRef<Ping<ActorRef<ToPing>>> pong) {
       return Actor.handler(() -> new PingHandler(pong));

@@ -53,7 +53,7 @@ public class Ring {
 
   @Benchmark
   @OperationsPerInvocation(HOPS)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -63,8 +63,8 @@ public class Ring {
     side.run();
   }
 
-  public static class Events extends Members {
-    public Events() {
+  public static class Handlers extends Members {
+    public Handlers() {
       super(Actor.handler(MemberHandler::new));
     }
   }

@@ -39,12 +39,12 @@ public final class ScaleProbe {
 
   /// Runs the measurement for one style of actors.
   ///
-  /// @param args the style: `events` or `loop`; the smallest and the greatest number of actors;
+  /// @param args the style: `handler` or `loop`; the smallest and the greatest number of actors;
   ///   `shuffled` or `ordered`; the number of rounds
   public static void main(String... args) throws InterruptedException {
     Actor<Token> actor =
         switch (args[0]) {
-          case "events" -> Actor.handler(() -> (token, ctx) -> token.hop());
+          case "handler" -> Actor.handler(() -> (token, ctx) -> token.hop());
           case "loop" ->
               (mailbox, ctx) -> {
                 for (var token : mailbox) {

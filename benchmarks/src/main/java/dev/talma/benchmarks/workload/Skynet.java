@@ -62,7 +62,7 @@ public class Skynet {
 
   @Benchmark
   @OperationsPerInvocation(LEAVES)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -72,10 +72,10 @@ public class Skynet {
     side.run();
   }
 
-  public static class Events extends Tree {
+  public static class Handlers extends Tree {
     private static final Actor<ToNode> NODE = Actor.handler(NodeHandler::new);
 
-    public Events() {
+    public Handlers() {
       super(NODE);
     }
   }
@@ -94,7 +94,7 @@ public class Skynet {
         }
         case Start start -> {
           parent = start.parent;
-          branch(start, ctx, Events.NODE);
+          branch(start, ctx, Handlers.NODE);
         }
         case Sum(long value) -> {
           sum += value;

@@ -35,7 +35,7 @@ public class Spawn {
 
   @Benchmark
   @OperationsPerInvocation(CHILDREN)
-  public void events(Events side) throws InterruptedException {
+  public void handler(Handlers side) throws InterruptedException {
     side.run();
   }
 
@@ -45,11 +45,11 @@ public class Spawn {
     side.run();
   }
 
-  public static class Events extends Family {
+  public static class Handlers extends Family {
     private static final Actor<Hello> CHILD =
         Actor.handler(() -> (hello, ctx) -> hello.handled().countDown());
 
-    public Events() {
+    public Handlers() {
       super(Actor.handler(() -> (create, ctx) -> createChildren(create, ctx, CHILD)));
     }
   }

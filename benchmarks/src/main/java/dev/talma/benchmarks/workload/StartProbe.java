@@ -25,12 +25,12 @@ public final class StartProbe {
 
   /// Runs the measurement for one of the compared systems.
   ///
-  /// @param args the system to measure: `pekko`, `events` or `loop`
+  /// @param args the system to measure: `pekko`, `handler` or `loop`
   public static void main(String... args) {
     int reply =
         switch (args[0]) {
           case "pekko" -> OnPekko.ask();
-          case "events" -> ask(Actor.handler(() -> (get, ctx) -> ctx.reply(get, 1)));
+          case "handler" -> ask(Actor.handler(() -> (get, ctx) -> ctx.reply(get, 1)));
           case "loop" ->
               ask((mailbox, ctx) -> {
                 for (var get : mailbox) {
