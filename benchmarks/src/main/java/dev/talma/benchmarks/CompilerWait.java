@@ -6,11 +6,15 @@ import java.time.Duration;
 /// Warms a probe up until the JIT compiler rests. Otherwise the compiler's time would count as the
 /// measured work.
 ///
-/// @param minTurns the turns that run in any case. The JVM counts a compilation only at its end, so
-///   the first turn can look quiet
-/// @param maxTurns the turns after which the wait ends, even if the compiler still works
+/// @param minTurns the compiler rests only after so many turns. The JVM counts a compilation only at
+///   its end, so the first turn can look quiet
+/// @param limit no turn begins after this time, even if the compiler still works. A number of turns
+///   would be no bound, because a busy machine stretches each turn
 /// @param restingShare the compiler rests if it works for less than this share of a turn
-public record CompilerWait(int minTurns, int maxTurns, double restingShare) {
+public record CompilerWait(int minTurns, Duration limit, double restingShare) {
+  private static final String PREFIX = "warm-up: ";
+  private static final String COLD = "; the figures will be cold";
+
   /// One turn of a warm-up.
   ///
   /// @param <E> what the turn may throw
@@ -25,38 +29,57 @@ public record CompilerWait(int minTurns, int maxTurns, double restingShare) {
     GIVE_UP
   }
 
-  /// Repeats a turn until the wait ends, and prints a line after each turn.
+  /// Repeats a turn until the wait ends, and prints a line at the beginning and after each turn.
   ///
   /// @param <E> what the turn may throw
   public <E extends Exception> void run(Turn<E> turn) throws E {
     var compiler = ManagementFactory.getCompilationMXBean();
-    Decision decision = maxTurns > 0 ? Decision.CONTINUE : Decision.GIVE_UP;
+    System.out.println(PREFIX + "at most " + limit.toSeconds() + " s");
+    Duration elapsed = Duration.ZERO;
+    Decision decision = Decision.CONTINUE;
     for (int turns = 1; decision == Decision.CONTINUE; turns++) {
       long before = compiler.getTotalCompilationTime();
       long begin = System.nanoTime();
       turn.run();
-      long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
+      Duration time = Duration.ofNanos(System.nanoTime() - begin);
       long compiling = compiler.getTotalCompilationTime() - before;
-      decision = after(turns, compiling, millis);
-      System.out.printf(
-          "warm-up %d of at most %d: the compiler has worked for %d of %d ms%s%n",
-          turns,
-          maxTurns,
-          compiling,
-          millis,
-          switch (decision) {
-            case CONTINUE -> "";
-            case RESTS -> ", and rests";
-            case GIVE_UP -> ", and may disturb the measurement";
-          });
+      elapsed = elapsed.plus(time);
+      decision = after(turns, elapsed, compiling, time.toMillis());
+      System.out.println(describe(elapsed, compiling, time.toMillis(), decision));
     }
   }
 
+  /// @param elapsed the time of all turns so far
   /// @param compiling for how many of the last turn's `millis` the compiler has worked
-  Decision after(int turns, long compiling, long millis) {
+  Decision after(int turns, Duration elapsed, long compiling, long millis) {
     if (turns >= minTurns && compiling < restingShare * millis) {
       return Decision.RESTS;
     }
-    return turns < maxTurns ? Decision.CONTINUE : Decision.GIVE_UP;
+    return elapsed.compareTo(limit) < 0 ? Decision.CONTINUE : Decision.GIVE_UP;
+  }
+
+  String describe(Duration elapsed, long compiling, long millis, Decision decision) {
+    return "%s%d of %d s, compiling for %d of %d ms%s"
+        .formatted(
+            PREFIX,
+            elapsed.toSeconds(),
+            limit.toSeconds(),
+            compiling,
+            millis,
+            switch (decision) {
+              case CONTINUE -> "";
+              case RESTS -> "; warm";
+              case GIVE_UP -> COLD;
+            });
+  }
+
+  /// {@return whether a wait has printed this line of a probe's output}
+  static boolean isProgress(String line) {
+    return line.startsWith(PREFIX);
+  }
+
+  /// {@return whether this line of a probe's output says that a wait has reached its limit}
+  static boolean hasGivenUp(String line) {
+    return isProgress(line) && line.endsWith(COLD);
   }
 }

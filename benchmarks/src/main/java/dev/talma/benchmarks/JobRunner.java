@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -23,10 +24,13 @@ final class JobRunner implements AutoCloseable {
 
   private final Effort effort;
   private final ForkOptions forkOptions;
+  private final Consumer<String> progress;
   private final Path directory;
   private boolean beamCompiled;
 
-  JobRunner(Effort effort, ForkOptions forkOptions) {
+  /// @param progress gets each line about a probe's [warm-up][CompilerWait], while the probe runs
+  JobRunner(Effort effort, ForkOptions forkOptions, Consumer<String> progress) {
+    this.progress = progress;
     this.effort = effort;
     this.forkOptions = forkOptions;
     try {
@@ -113,7 +117,13 @@ final class JobRunner implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), job.mainClass()));
     command.addAll(job.arguments());
     command.add(Integer.toString(effort.rounds()));
-    return parse(ChildProcess.run(directory, job.limit(), command));
+    return parse(ChildProcess.run(directory, job.limit(), command, this::showProgress));
+  }
+
+  private void showProgress(String line) {
+    if (CompilerWait.isProgress(line)) {
+      progress.accept(line);
+    }
   }
 
   private List<Sample.Named> beam(Job.Beam job) throws JobFailedException, InterruptedException {
@@ -128,7 +138,7 @@ final class JobRunner implements AutoCloseable {
                 effort.warmups(),
                 2))); // BEAM code needs less warm-up, because it is compiled before it runs
     command.add(Integer.toString(effort.rounds()));
-    return parse(ChildProcess.run(directory, TIMEOUT, command));
+    return parse(ChildProcess.run(directory, TIMEOUT, command, _ -> {}));
   }
 
   private void compileForBeam() throws JobFailedException, InterruptedException {
@@ -142,12 +152,12 @@ final class JobRunner implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     var out = directory.toString();
-    ChildProcess.run(directory, TIMEOUT, List.of("erlc", "-o", out, source.toString()));
+    ChildProcess.run(directory, TIMEOUT, List.of("erlc", "-o", out, source.toString()), _ -> {});
     beamCompiled = true;
   }
 
   private static List<Sample.Named> parse(List<String> lines) throws JobFailedException {
-    var samples = lines.stream().flatMap(line -> Sample.parse(line).stream()).toList();
+    var samples = Sample.parse(lines);
     if (samples.isEmpty()) {
       throw new JobFailedException("no figures in its output");
     }

@@ -62,10 +62,11 @@ final class JsonReport {
       case Cell.Absent() -> "null";
       case Cell.Failed(var reason) -> "{\"failed\": %s}".formatted(string(reason));
       case Cell.Measured measured ->
-          "{\"median\": %s, \"atLeast\": %b, \"samples\": [%s]}"
+          "{\"median\": %s, \"atLeast\": %b, \"cold\": %b, \"samples\": [%s]}"
               .formatted(
                   number(measured.median().value()),
                   measured.median().atLeast(),
+                  measured.median().isCold(),
                   measured.samples().stream()
                       .map(sample -> number(sample.value()))
                       .collect(Collectors.joining(", ")));

@@ -131,7 +131,7 @@ public final class Main {
     var table = new Table(sides, options.showsTargets());
     var results = new ArrayList<Result>();
     var progress = new Progress(options.rows().size());
-    try (var jobRunner = new JobRunner(options.effort(), options.forks())) {
+    try (var jobRunner = new JobRunner(options.effort(), options.forks(), progress::show)) {
       for (var row : options.rows()) {
         progress.next(row);
         var measurement = new Measurement(jobRunner, sides, options.effort());

@@ -10,6 +10,7 @@ final class Progress {
   private final Instant begin = Instant.now();
   private final int rows;
   private int row;
+  private String name = "";
 
   Progress(int rows) {
     this.rows = rows;
@@ -25,7 +26,13 @@ final class Progress {
   /// Shows the row that is measured next.
   void next(Row next) {
     row++;
-    var text = "[%d/%d] %s (%s)".formatted(row, rows, next.name(), elapsed());
+    name = next.name();
+    show("");
+  }
+
+  /// Shows what the current row does now.
+  void show(String activity) {
+    var text = "[%d/%d] %s (%s) %s".formatted(row, rows, name, elapsed(), activity).stripTrailing();
     System.err.print(terminal ? "\r\u001b[K" + text : text + "\n");
   }
 

@@ -78,9 +78,12 @@ final class Report {
           "%s has failed for %s: %s".formatted(key, side.title(), cell.getString("failed")));
     }
     boolean atLeast = cell.getBoolean("atLeast");
+    boolean isCold = cell.hasPath("cold") && cell.getBoolean("cold");
     return Optional.of(
         new Cell.Measured(
-            cell.getDoubleList("samples").stream().map(it -> new Sample(it, atLeast)).toList()));
+            cell.getDoubleList("samples").stream()
+                .map(it -> new Sample(it, atLeast, isCold))
+                .toList()));
   }
 
   /// {@return the median sample of a system that must have been measured}
@@ -134,7 +137,7 @@ final class Report {
   }
 
   private String number(String key, Side side) {
-    return figure(key, side).replace("~", "");
+    return figure(key, side).replace("~", "").replace(Table.COLD, "");
   }
 
   private Cell.Measured require(String key, Side side) {

@@ -17,6 +17,9 @@ final class Table {
   /// If the spread of the samples is greater than this value, the table marks the figure with `~`.
   private static final double NOISY = 0.3;
 
+  /// The mark before a figure with a [cold][Sample#isCold()] sample.
+  static final String COLD = "cold ";
+
   /// The systems with which the table compares the two styles of Talma.
   private static final List<Side> BASELINES =
       List.of(
@@ -104,10 +107,11 @@ final class Table {
 
   static String figure(Cell.Measured measured) {
     var median = measured.median();
+    String cold = median.isCold() ? COLD : "";
     if (median.value() > 0 && median.value() < 0.05) {
-      return "< 0.1";
+      return cold + "< 0.1";
     }
-    return (median.atLeast() ? "> " : isNoisy(measured) ? "~" : "") + number(median.value());
+    return cold + (median.atLeast() ? "> " : isNoisy(measured) ? "~" : "") + number(median.value());
   }
 
   private static boolean isNoisy(Cell cell) {
@@ -178,6 +182,12 @@ final class Table {
     return sides.stream().anyMatch(side -> isNoisy(cell(result.cells(), side)));
   }
 
+  private boolean hasColdFigure(Result result) {
+    return sides.stream()
+        .anyMatch(
+            side -> cell(result.cells(), side) instanceof Cell.Measured it && it.median().isCold());
+  }
+
   /// {@return whether a job failed}
   boolean hasFailures() {
     return !failures.isEmpty();
@@ -208,6 +218,9 @@ final class Table {
     }
     if (results.stream().anyMatch(this::hasNoise)) {
       text.append("\n~ the samples vary much; measure again on a quieter machine\n");
+    }
+    if (results.stream().anyMatch(this::hasColdFigure)) {
+      text.append("\ncold: the JIT compiler still worked; measure again on a quieter machine\n");
     }
     if (hasFailures()) {
       text.append("\nfailed:\n");

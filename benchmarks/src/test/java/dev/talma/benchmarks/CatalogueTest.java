@@ -76,7 +76,7 @@ final class CatalogueTest {
   @Timeout(120)
   void pekkoReachesAnotherJvmWithTheCommonOptions() throws Exception {
     var job = new Job.Probe(FirstMessagesProbe.class.getName(), List.of("pekko"), List.of());
-    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks())) {
+    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks(), _ -> {})) {
       assertEquals(1, jobRunner.run(job).size());
     }
   }
@@ -86,7 +86,7 @@ final class CatalogueTest {
   void the_script_for_the_beam_has_its_rows() throws Exception {
     assumeTrue(
         JobRunner.hasBeam(), "Erlang is not installed; install it with apt install erlang-base");
-    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks())) {
+    try (var jobRunner = new JobRunner(BRIEF, Options.parse().forks(), _ -> {})) {
       for (var job : jobs(Job.Beam.class).filter(job -> !job.row().equals("skynet")).toList()) {
         List<Sample.Named> samples = jobRunner.run(job);
         assertFalse(samples.isEmpty(), job.row());

@@ -112,6 +112,12 @@ final class PagesTest {
   }
 
   @Test
+  void coldFigureKeepsItsMarkInTheFileAndOnThePage() {
+    var cold = new Cell.Measured(List.of(new Sample(20, false, true)));
+    assertEquals("| row | ns | **cold 20** | **20** |", row("ns", cold));
+  }
+
+  @Test
   void nothingIsBoldIfALowerBoundLeavesTheOrderOpen() {
     assertEquals("| row | ns | > 10 | 20 |", row("ns", measured(10, true)));
     assertEquals("| row | 1/s | > 10 | 20 |", row("1/s", measured(10, true)));

@@ -3,8 +3,8 @@ package dev.talma.benchmarks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +17,23 @@ final class SampleTest {
   @Test
   void parses_samples_from_process_output() {
     assertEquals(
-        Optional.of(new Sample.Named("op", new Sample(12.5, false))),
-        Sample.parse("sample op 12.5"));
-    assertEquals(
-        Optional.of(new Sample.Named("all", new Sample(3e3, true))),
-        Sample.parse("atleast all 3e3"));
-    assertEquals(Optional.empty(), Sample.parse("something else entirely"));
-    assertEquals(Optional.empty(), Sample.parse(""));
+        List.of(
+            new Sample.Named("op", new Sample(12.5, false)),
+            new Sample.Named("all", new Sample(3e3, true))),
+        Sample.parse(List.of("sample op 12.5", "something else entirely", "", "atleast all 3e3")));
+  }
+
+  @Test
+  void samplesAfterAnUnfinishedWarmUpAreColdAndSoIsTheirMedian() {
+    var wait = new CompilerWait(2, Duration.ZERO, 0.1);
+    String warm = wait.describe(Duration.ZERO, 0, 10, CompilerWait.Decision.RESTS);
+    String cold = wait.describe(Duration.ZERO, 9, 10, CompilerWait.Decision.GIVE_UP);
+    List<Sample> samples =
+        Sample.parse(List.of(warm, "sample op 1", cold, "sample op 2")).stream()
+            .map(Sample.Named::sample)
+            .toList();
+    assertEquals(List.of(new Sample(1, false, false), new Sample(2, false, true)), samples);
+    assertEquals(new Sample(1, false, true), Sample.median(samples));
   }
 
   @Test

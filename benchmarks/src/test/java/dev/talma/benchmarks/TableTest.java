@@ -32,6 +32,16 @@ final class TableTest {
   }
 
   @Test
+  void marksAndExplainsAColdFigure() {
+    table.add(new Result(LINE, Map.of(Side.HANDLER, measured(400))));
+    assertFalse(table.toString().contains("cold"), table.toString());
+    var cold = new Cell.Measured(List.of(new Sample(500, false, true)));
+    table.add(new Result(LINE, Map.of(Side.HANDLER, cold)));
+    assertEquals("cold 500", columns(2).get(2));
+    assertTrue(lines().getLast().startsWith("cold: "), table.toString());
+  }
+
+  @Test
   void shows_medians_ratios_targets_and_verdicts() {
     table.add(
         new Result(

@@ -20,7 +20,8 @@ public final class DurableProbe {
   /// On two busy cores, the JVM needs this many rounds to compile the code of the actors.
   static final int WARMUPS = 10;
 
-  private static final CompilerWait WARM_UP = new CompilerWait(2, 3 * WARMUPS, 0.1);
+  /// The longest warm-up, for each compared system.
+  static final Duration MAX_WARM_UP = ROUND.multipliedBy(3 * WARMUPS);
 
   private DurableProbe() {}
 
@@ -61,7 +62,8 @@ public final class DurableProbe {
         var talma = new TalmaAccounts(store)) {
       var sides = new ArrayList<>(others);
       sides.add(new Actors("handler", talma));
-      WARM_UP.run(() -> {
+      var warmUp = new CompilerWait(2, MAX_WARM_UP.multipliedBy(sides.size()), 0.1);
+      warmUp.run(() -> {
         for (var side : sides) {
           var _ = Callers.run(side.accounts, ROUND);
         }

@@ -29,7 +29,7 @@ public final class EventsProbe {
       """;
 
   private static final CompilerWait WARM_UP =
-      new CompilerWait(DurableProbe.WARMUPS, 3 * DurableProbe.WARMUPS, 0.1);
+      new CompilerWait(DurableProbe.WARMUPS, DurableProbe.MAX_WARM_UP.multipliedBy(4), 0.1);
 
   private interface Round {
     /// @param number negative during the warm-up

@@ -15,7 +15,7 @@ final class NewWorkflows implements Accounts {
   /// The length of a turn with one caller.
   static final Duration ONE = Duration.ofSeconds(1);
 
-  private static final CompilerWait WARM_UP = new CompilerWait(2, 30, 0.075);
+  private static final CompilerWait WARM_UP = new CompilerWait(2, Duration.ofMinutes(2), 0.075);
 
   private final WorkflowEngine engine;
   private final AtomicLong names = new AtomicLong();

@@ -32,8 +32,8 @@ public final class ShopProbe {
   private static final Duration MANY = Duration.ofSeconds(2);
   private static final Duration ONE = Duration.ofSeconds(1);
 
-  /// The system property `talma.warmups` changes this number.
-  private static final int MAX_WARMUPS = 12;
+  /// The longest warm-up, for each side. The system property `talma.warmup` has its seconds.
+  private static final Duration MAX_WARM_UP = Duration.ofSeconds(Long.getLong("talma.warmup", 60));
 
   private ShopProbe() {}
 
@@ -96,7 +96,7 @@ public final class ShopProbe {
 
   private static void measure(PostgresDatabase database, List<Side> sides, int rounds)
       throws Exception {
-    new CompilerWait(2, Integer.getInteger("talma.warmups", MAX_WARMUPS), 0.1)
+    new CompilerWait(2, MAX_WARM_UP.multipliedBy(sides.size()), 0.1)
         .run(() -> {
           for (Side side : sides) {
             side.measure(-1);

@@ -3,12 +3,13 @@ package dev.talma.benchmarks.workload;
 import com.sun.management.ThreadMXBean;
 import dev.talma.benchmarks.CompilerWait;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /// Times batches of operations for a probe, and prints the samples.
 final class Rounds {
   private static final long WARM_UP_NANOS = 500_000_000;
-  private static final CompilerWait WARM_UP = new CompilerWait(2, 16, 0.05);
+  private static final CompilerWait WARM_UP = new CompilerWait(2, Duration.ofSeconds(8), 0.05);
 
   private static final long ROUND_NANOS = 100_000_000;
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
