@@ -19,6 +19,7 @@ import dev.talma.support.JavaProcess;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -147,6 +148,25 @@ class ActorOutcomesBrowserTest extends OperatorDesk {
     shows("dialog:modal", "cannot be undone");
 
     assertEquals("Close", browser.switchTo().activeElement().getText());
+
+    confirm();
+    shows(".details", "No actor runs at this path now");
+    assertTrue(holds("document.activeElement.matches('.details h2')"));
+  }
+
+  @Test
+  void stopOfAParentNamesItsChildAndCountsTheChildsLoss() {
+    Actor<String> parent =
+        (mailbox, ctx) -> {
+          send(ctx.spawn("sms", hanging.stopTimeout(Duration.ofMillis(1))), 20);
+          mailbox.forEach(_ -> {});
+        };
+    chat.spawn("gateway", parent);
+    open("#overview/chat/%2Fgateway");
+    shows(".details", "1 child");
+    fill("//button[.='Stop']");
+    confirm("may lose their messages: /gateway/sms (19 waiting).");
+    shows(".notice", "Done: Stop /gateway", "/gateway/sms has ended. Dead letters: 20.");
   }
 
   @Test
