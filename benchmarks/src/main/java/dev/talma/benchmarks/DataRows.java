@@ -3,6 +3,7 @@ package dev.talma.benchmarks;
 import static dev.talma.benchmarks.Side.HANDLER;
 import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 
+import dev.talma.benchmarks.durable.BeansProbe;
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
 import dev.talma.benchmarks.durable.InPlaceProbe;
@@ -10,15 +11,16 @@ import dev.talma.benchmarks.durable.KafkaProbe;
 import dev.talma.benchmarks.durable.RehearsalProbe;
 import dev.talma.benchmarks.durable.RowsProbe;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The rows of the benchmark table that measure events and indexes.
+/// The rows of the benchmark table that measure events, indexes, rows and kinds of states.
 final class DataRows {
   private DataRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(events(), kafka(), inPlace(), find(), rehearsal(), rows());
+    return Stream.of(events(), kafka(), inPlace(), beans(), find(), rehearsal(), rows());
   }
 
   private static Row rows() {
@@ -101,6 +103,32 @@ final class DataRows {
                 .with(HANDLER, job, "compare"),
             Line.of("durable-in-place-copy", "  ArrayList: the copy", "µs")
                 .with(HANDLER, job, "copy")));
+  }
+
+  private static Row beans() {
+    String name = "durable-beans";
+    var job = new Job.Probe(BeansProbe.class.getName(), List.of(), List.of());
+    List<Line> lines = new ArrayList<>();
+    for (int size : BeansProbe.SIZES) {
+      String state = "state-" + size;
+      lines.add(
+          DurableRows.line(
+              name, job, state + "-record", "a change of " + size + " kB: a record", "µs"));
+      lines.add(DurableRows.line(name, job, state + "-bean", "  an equal bean", "µs"));
+      lines.add(
+          DurableRows.line(name, job, state + "-cost", "  ratio", "x")
+              .target(HANDLER, new Target.AtMost(2)));
+    }
+    lines.add(
+        DurableRows.line(name, job, "ask-record", "1 kB as request and reply: a record", "µs"));
+    lines.add(DurableRows.line(name, job, "ask-bean", "  an equal bean", "µs"));
+    lines.add(DurableRows.line(name, job, "ask-cost", "  ratio", "x"));
+    return new Row(
+        name,
+        "CPU time for a bean as a state, and as a request and its reply, beside an equal record",
+        Row.Group.DURABLE,
+        Row.Processes.SEVERAL,
+        lines);
   }
 
   private static Row find() {

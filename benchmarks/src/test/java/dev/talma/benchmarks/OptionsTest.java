@@ -56,6 +56,7 @@ final class OptionsTest {
             "durable-events",
             "durable-kafka",
             "durable-in-place",
+            "durable-beans",
             "durable-rows"),
         rows("durable"));
   }
