@@ -216,7 +216,9 @@ class WorkflowsBrowserTest extends OperatorDesk {
       shows(".workflow", "callSupplier(");
       go("#workflows");
       fill("//button[.='10']", "-1", "");
-      shows(".notice", "Not done", "a number from 0");
+      shows("dialog:modal .refusal", "a number from 0");
+      assertEquals("10 at once, 100 in PT1M", DEPOT.status(shop).bounds());
+      fill("//dialog//button[.='Close']");
       fill("//button[.='10']", "25", "a larger contract");
       shows("main", "10 in the code");
       assertEquals("25 at once, 100 in PT1M", DEPOT.status(shop).bounds());
