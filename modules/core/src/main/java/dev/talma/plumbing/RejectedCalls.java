@@ -7,6 +7,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,25 +93,39 @@ public final class RejectedCalls {
       return Optional.empty();
     }
     List<StackTraceElement> frames = List.of(thrown.getStackTrace());
+    if (thrown.getCause() != null && frames.stream().anyMatch(RejectedCalls::isOfCopy)) {
+      return failureOnAnyThread(thrown.getCause());
+    }
     List<StackTraceElement> ofActor = frames.stream().takeWhile(it -> !isOfCall(it)).toList();
     boolean isMadeForOneRequest =
         ofActor.isEmpty() // a stored answer
             || (ofActor.stream().anyMatch(RejectedCalls::isOfMessage)
                 && ofActor.stream().noneMatch(it -> it.getMethodName().endsWith("clinit>")));
     return ofActor.size() < frames.size() && isMadeForOneRequest
-        ? Optional.of(new RequestFailedException("Another actor has rejected a call", thrown))
+        ? Optional.of(
+            new RequestFailedException(
+                "Another actor has rejected a call. If this actor has thrown its own exception a second time, throw a new one, or keep it in a static field",
+                thrown))
         : Optional.empty();
   }
 
-  /// An exception in a field of a handler, or in a variable of a loop, has no such frame.
+  /// An exception in a field of a handler has no such frame.
   private static boolean isOfMessage(StackTraceElement frame) {
-    return frame.getClassName().equals("dev.talma.internal.HandlerCell")
-        && frame.getMethodName().equals("callHandler");
+    return isIn(frame, "dev.talma.internal.HandlerCell", "callHandler")
+        || isIn(frame, "dev.talma.internal.LoopCell", "oneRun");
+  }
+
+  /// A parallel stream throws a copy of the exception of another thread, with the original as its cause.
+  private static boolean isOfCopy(StackTraceElement frame) {
+    return isIn(frame, ForkJoinTask.class.getName(), "getException");
   }
 
   private static boolean isOfCall(StackTraceElement frame) {
-    return frame.getClassName().equals(RejectedCalls.class.getName())
-        && frame.getMethodName().equals("unwrapping");
+    return isIn(frame, RejectedCalls.class.getName(), "unwrapping");
+  }
+
+  private static boolean isIn(StackTraceElement frame, String type, String method) {
+    return frame.getClassName().equals(type) && frame.getMethodName().equals(method);
   }
 
   private void add(Throwable rejection, RequestFailedException failure) {

@@ -18,6 +18,7 @@ import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
 import dev.talma.testkit.TestSystem;
 import java.util.List;
+import java.util.concurrent.ForkJoinTask;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +129,42 @@ class CallTest {
                     .gather(Gatherers.mapConcurrent(2, wallet::call))
                     .toList()
                     .getFirst()));
+    assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+  }
+
+  @Test
+  @Tag("A-8")
+  void rejectionOfALoopOnAnotherThreadCrashesTheActorThatLetsItPass() {
+    ActorRef<Pay> wallet =
+        system.spawn((mailbox, ctx) -> mailbox.forEach(pay -> ctx.fail(pay, new Frozen())));
+    ActorRef<Pay> teller =
+        spawn((pay, _) ->
+            Stream.of(pay).gather(Gatherers.mapConcurrent(2, wallet::call)).forEach(_ -> {}));
+    assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+  }
+
+  /// A fork-join task copies only exceptions with a public constructor.
+  @Rejection
+  public static final class Declined extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @Test
+  @Tag("A-8")
+  void copyThatAParallelStreamMakesOfARejectionCrashesTheActorUnlessItIsItsOwn() {
+    Runnable decline =
+        () -> {
+          throw new Declined();
+        };
+    ActorRef<Pay> wallet = spawn((_, _) -> decline.run());
+    ActorRef<Pay> teller =
+        spawn((pay, _) -> {
+          var task = ForkJoinTask.adapt(pay.calls ? () -> wallet.call(pay) : decline);
+          Thread.ofVirtual().start(task::quietlyInvoke).join();
+          var _ = task.join();
+        });
+    var own = assertThrows(Declined.class, () -> teller.call(new Pay(false)));
+    assertInstanceOf(Declined.class, own.getCause());
     assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
   }
 
