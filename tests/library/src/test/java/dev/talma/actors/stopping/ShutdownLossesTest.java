@@ -1,6 +1,7 @@
 package dev.talma.actors.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -13,6 +14,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.SystemClosedException;
 import dev.talma.UnfinishedWorkException;
 import dev.talma.actors.contract.Style;
 import dev.talma.durable.ActorId;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +180,35 @@ class ShutdownLossesTest {
     assertEquals(Optional.of("1"), stored());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  @Tag("CL-2")
+  void cleanUpOfANewNamedActorStartsAFurtherOne(Style style) {
+    Actor<String> batcher = withCleanUp(style, () -> system.actor(METER, "hall").send(new Add()));
+    var batchers = ActorType.of("batcher", String.class, () -> batcher);
+    system.spawn(
+        withCleanUp(
+            style, () -> List.of("1", "2").forEach(it -> system.actor(batchers, it).send("row"))));
+    system.close();
+    assertEquals(Optional.of("2"), stored());
+  }
+
+  @Test
+  @Tag("CL-2")
+  void cleanUpsThatStartEachOtherComeToAnEnd() {
+    var partners = new CompletableFuture<ActorType<String>>();
+    var goodbyes = new AtomicInteger();
+    Code goodbye =
+        () -> system.actor(partners.join(), "p" + goodbyes.incrementAndGet() % 2).send("bye");
+    partners.complete(
+        ActorType.of("partner", String.class, () -> withCleanUp(Style.HANDLER, goodbye))
+            .withState(Integer.class)
+            .durable());
+    system.actor(partners.join(), "p0").send("hello");
+    system.close();
+    assertEquals(4, goodbyes.get());
+  }
+
   @Test
   @Tag("CL-8")
   void batchOfACleanUpIsLostInAKillBehindAnotherActor() {
@@ -251,6 +283,30 @@ class ShutdownLossesTest {
       writer.send("row");
     }
     assertEquals(stillSends ? NOTHING : "/writer", killAtItsTimeout(writer));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("CL-8")
+  void threadThatStillAsksForAStoppedNameStillFeedsIt(boolean stillAsks) {
+    ActorRef<String> writer = system.spawn("writer", Style.HANDLER.of((_, _) -> hang()));
+    var doors =
+        ActorType.of(
+            "door", String.class, () -> Style.HANDLER.<String>of((row, _) -> writer.send(row)));
+    ActorRef<String> door = system.actor(doors, "1");
+    var release = new CountDownLatch(1);
+    ActorRef<String> newer = system.spawn(withCleanUp(Style.HANDLER, release::await));
+    beginClose();
+    awaitState(newer, State.STOPPING);
+    door.send("row");
+    door.send("row");
+    Await.until("the writer has begun", () -> writer.waiting() == 1);
+    release.countDown();
+    awaitState(writer, State.STOPPING);
+    if (stillAsks) {
+      assertThrows(SystemClosedException.class, () -> system.actor(doors, "1"));
+    }
+    assertEquals(stillAsks ? NOTHING : "/writer", killAtItsTimeout(writer));
   }
 
   // --- back-offs
