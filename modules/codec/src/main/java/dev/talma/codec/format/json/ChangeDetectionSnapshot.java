@@ -3,6 +3,7 @@ package dev.talma.codec.format.json;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.MutationListeners;
 import dev.talma.codec.format.copy.UncopiedRecord;
+import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.durable.Translator.Snapshot;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -86,11 +87,12 @@ record ChangeDetectionSnapshot(
   /// The store writes the copy later, in another thread. So a shared record must never change.
   @Override
   public Snapshot next(Object next) {
+    var pass = new Copier.Pass(records).withBeans(SubstituteConversion::roundTripForStore);
     if (uncopied.isEmpty()) {
-      return of(kind, next, copy, new Copier.Pass(records));
+      return of(kind, next, copy, pass);
     }
     // With the former copy, the pass would treat a shared record as immutable.
-    ChangeDetectionSnapshot snapshot = of(kind, next, null, new Copier.Pass(records));
+    ChangeDetectionSnapshot snapshot = of(kind, next, null, pass);
     uncopied.forEach((record, before) -> {
       if (snapshot.uncopied.containsKey(record) && before.hasChanged()) {
         throw new IllegalArgumentException(kind.refusal(before.problem()).getMessage());

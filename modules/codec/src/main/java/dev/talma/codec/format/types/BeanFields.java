@@ -2,6 +2,7 @@ package dev.talma.codec.format.types;
 
 import dev.talma.codec.Stored;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,11 +13,11 @@ import java.util.stream.Collectors;
 /// @param compared the fields that must come back
 /// @param inner the fields that count only if the class's own `equals` sees a difference. They are the
 ///   private fields of a value with a format of its own, such as its cached hash
-/// @param ignored the fields of `compared` that Jackson does not see, or was told to ignore
+/// @param ignored the fields that Jackson does not see, or was told to ignore
 /// @param mayCompute whether the text of such an object can have a computed property, also in a field
 ///   that is not compared
 /// @param lazy the fields that [a getter fills][LazyGetters], whether they are compared or not
-/// @param skipped the other fields with objects that are not compared
+/// @param skipped the other fields that are not compared
 record BeanFields(
     List<Field> compared,
     List<Field> inner,
@@ -33,15 +34,22 @@ record BeanFields(
     return new BeanFields(
         compared,
         inner,
-        compared.stream().filter(BeanFields::isIgnored).collect(Collectors.toSet()),
+        OptionalLibraryReflection.instanceFields(type)
+            .filter(BeanFields::isIgnored)
+            .collect(Collectors.toSet()),
         BeanMixIns.hasComputedGetter(type)
             || OptionalLibraryReflection.instanceFields(type)
-                .anyMatch(it -> !compared.contains(it) && !it.getType().isPrimitive()),
+                .anyMatch(it -> !compared.contains(it) && mayBeWritten(it, hasOwnFormat)),
         lazy,
         OptionalLibraryReflection.instanceFields(type)
             .filter(it -> !compared.contains(it) && !lazy.contains(it))
-            .filter(it -> !it.getType().isPrimitive() && it.trySetAccessible())
+            .filter(Field::trySetAccessible)
             .toList());
+  }
+
+  private static boolean mayBeWritten(Field field, boolean hasOwnFormat) {
+    return !field.getType().isPrimitive()
+        && (hasOwnFormat || !Modifier.isTransient(field.getModifiers()) || !isIgnored(field));
   }
 
   private static boolean isIgnored(Field field) {

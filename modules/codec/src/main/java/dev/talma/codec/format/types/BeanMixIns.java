@@ -157,6 +157,9 @@ final class BeanMixIns extends ClassLoader {
         && name.length() < getter.getName().length()
         && (getter.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT)) == 0
         && !getter.isSynthetic()
+        && OptionalLibraryReflection.annotation(getter, IGNORE)
+            .filter(it -> OptionalLibraryReflection.element(it, "value").equals(true))
+            .isEmpty()
         && Stream.of(bean.getMethods()).noneMatch(it -> it.getName().equalsIgnoreCase("set" + name))
         && OptionalLibraryReflection.lineage(bean)
             .flatMap(it -> Stream.of(it.getDeclaredFields()))

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -24,11 +25,59 @@ record CheckedBeanWriter(
     Function<Class<?>, BeanFields> fields,
     boolean isRestored) {
 
+  /// A text, and what its check has read and found.
+  ///
+  /// @param copy null if a getter may have changed what was read
+  private record Written(
+      Object text, @Nullable Object copy, @Nullable JacksonRoundTripCheck found) {
+    Written(Object text) {
+      this(text, null, null);
+    }
+  }
+
+  /// {@return the text of a value, with the copy that the check of that text has read}
+  ///
+  /// @throws IllegalArgumentException if the value would not come back
+  BeanRoundTrip roundTrip(Class<?> type, Object value) {
+    Written written = checked(value, null, false);
+    Object copy = written.copy != null ? written.copy : read.apply(written.text);
+    JacksonRoundTripCheck found =
+        written.found != null ? written.found : check(null).compareAll(value, copy);
+    return new BeanRoundTrip(
+        type,
+        (String) written.text,
+        Objects.requireNonNull(copy, "it reads null"),
+        found.sorted,
+        haveOneText(found));
+  }
+
+  /// A computed getter may read a `transient` field.
+  private static boolean haveOneText(JacksonRoundTripCheck found) {
+    return found.isExact
+        && !(found.differsInTransient && (found.mayCompute || found.hasLazyGetter));
+  }
+
+  /// {@return whether a value would be stored as its earlier copy} A field that differs proves a change
+  /// without a write. Otherwise the texts decide, because some contents are not compared, as in a tree.
+  boolean isUnchanged(Object value, Object copy) {
+    JacksonRoundTripCheck found = check(null).withSnapshot();
+    if (!found.passes(value, copy)) {
+      return false;
+    }
+    return (found.mayCompute || found.hasLazyGetter)
+        ? write(value, null, false).equals(write(copy, null, false))
+        : whole.apply(value).equals(whole.apply(copy));
+  }
+
   /// @param tolerated as for [JacksonRoundTripCheck]
   /// @param isCompared whether the text is only compared, as for a hash. It then does not show whether a
   ///   lazy getter has been called
   /// @throws IllegalArgumentException if the value would not come back
   Object write(Object value, @Nullable Consumer<String> tolerated, boolean isCompared) {
+    return checked(value, tolerated, isCompared).text;
+  }
+
+  private Written checked(Object value, @Nullable Consumer<String> tolerated, boolean isCompared) {
     Object text;
     try {
       text = lean.apply(value);
@@ -50,14 +99,16 @@ record CheckedBeanWriter(
     if (found.hasLazyGetter) {
       return withLazy(value, copy, text, found, tolerated, isCompared);
     }
-    return found.mayCompute ? withComputed(value, copy, text) : text;
+    return found.mayCompute
+        ? withComputed(value, copy, text, found)
+        : new Written(text, copy, found);
   }
 
   /// Leaves each empty field of a lazy getter empty, in the value and in what is read. A getter that
   /// creates data, such as a random id, is the exception: the value and each reader need the same id.
   ///
   /// @param found has compared the value with the copy
-  private Object withLazy(
+  private Written withLazy(
       Object value,
       Object copy,
       Object text,
@@ -72,21 +123,22 @@ record CheckedBeanWriter(
       } catch (RuntimeException _) {
         return passes(value, copy, quiet) && found.lacksTransientValue
             ? writeWhole(value, tolerated)
-            : text;
+            : new Written(text);
       }
       JacksonRoundTripCheck back = check(quiet);
-      if (back.passes(value, read.apply(all)) && back.filled <= found.filled) {
-        return all;
+      Object again = read.apply(all);
+      if (back.passes(value, again) && back.filled <= found.filled) {
+        return new Written(all, again, back);
       }
       if (!passes(value, copy, quiet)) {
-        return text; // a getter has done more than to fill its field
+        return new Written(text); // a getter has done more than to fill its field
       }
       if (createsData(text, copy)) {
         return writeWhole(value, tolerated);
       }
-      return isCompared ? all : text;
+      return new Written(isCompared ? all : text);
     } catch (RuntimeException _) {
-      return text;
+      return new Written(text);
     }
   }
 
@@ -107,7 +159,7 @@ record CheckedBeanWriter(
 
   /// The value has not come back from its lean text. It may need a computed getter, as for a type id, or
   /// the difference may be tolerated.
-  private Object afterFailure(
+  private Written afterFailure(
       Object value,
       @Nullable Object copy,
       Object text,
@@ -117,7 +169,7 @@ record CheckedBeanWriter(
       throw failure;
     }
     if (copy == null || !isChangedByGetters(copy, text)) {
-      Object all;
+      Written all;
       try {
         all = writeWhole(value, tolerated);
       } catch (LossyBeanException e) {
@@ -138,7 +190,7 @@ record CheckedBeanWriter(
           throw failure;
         };
     var _ = check(rejecting).compareAll(value, read.apply(text));
-    return text;
+    return new Written(text);
   }
 
   private boolean isChangedByGetters(Object copy, Object text) {
@@ -150,26 +202,35 @@ record CheckedBeanWriter(
     }
   }
 
-  private Object withComputed(Object value, Object copy, Object text) {
+  private Written withComputed(
+      Object value, Object copy, Object text, JacksonRoundTripCheck found) {
+    Object all = null;
     try {
-      if (whole.apply(copy).equals(text)) {
-        return text;
-      }
+      all = whole.apply(copy);
     } catch (RuntimeException _) {
       // the copy may lack a transient field
     }
     try {
-      var _ = check(null).compareAll(value, copy);
-      return writeWhole(value, null);
+      if (!check(null).passes(value, copy)) {
+        return new Written(text);
+      } else if (text.equals(all)) {
+        return new Written(text, copy, found);
+      }
+      return all != null && haveOneText(found)
+          ? readBack(value, all, null)
+          : writeWhole(value, null);
     } catch (RuntimeException _) {
-      return text;
+      return new Written(text);
     }
   }
 
-  private Object writeWhole(Object value, @Nullable Consumer<String> tolerated) {
-    Object text = whole.apply(value);
-    var _ = check(tolerated).compareAll(value, read.apply(text));
-    return text;
+  private Written writeWhole(Object value, @Nullable Consumer<String> tolerated) {
+    return readBack(value, whole.apply(value), tolerated);
+  }
+
+  private Written readBack(Object value, Object text, @Nullable Consumer<String> tolerated) {
+    Object copy = read.apply(text);
+    return new Written(text, copy, check(tolerated).compareAll(value, copy));
   }
 
   /// Whether a getter has changed a value since it had this text. Two texts of an unchanged value can
@@ -184,6 +245,6 @@ record CheckedBeanWriter(
   }
 
   private JacksonRoundTripCheck check(@Nullable Consumer<String> tolerated) {
-    return new JacksonRoundTripCheck(this, (_, _, _) -> {}, tolerated);
+    return new JacksonRoundTripCheck(this, tolerated);
   }
 }

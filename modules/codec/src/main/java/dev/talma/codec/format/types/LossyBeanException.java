@@ -7,4 +7,10 @@ final class LossyBeanException extends IllegalArgumentException {
   LossyBeanException(String message) {
     super(message);
   }
+
+  /// Most of these exceptions only end a comparison. The others become the cause of one with a trace.
+  @Override
+  public synchronized Throwable fillInStackTrace() {
+    return this;
+  }
 }

@@ -31,6 +31,10 @@ final class SortOrders {
     };
   }
 
+  static boolean isSorted(Object all) {
+    return all instanceof SortedSet || all instanceof SortedMap || hasPriorities(all);
+  }
+
   private static boolean hasPriorities(Object all) {
     return all instanceof PriorityQueue || all instanceof PriorityBlockingQueue;
   }

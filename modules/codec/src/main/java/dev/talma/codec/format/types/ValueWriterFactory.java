@@ -50,7 +50,7 @@ public final class ValueWriterFactory {
           };
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
         ValueWriter writer = of(substitute, where);
-        yield (value, to) -> writer.write(conversion.toSubstitute(value, to.isResult), to);
+        yield (value, to) -> writer.write(to.substitute(conversion, value), to);
       }
       case NamedType(LocalTypeDescriptor descriptor) -> descriptor;
     };

@@ -5,6 +5,7 @@ import dev.talma.codec.format.copy.Alteration;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.Copiers;
 import dev.talma.codec.format.copy.RoundTripDifferences;
+import dev.talma.codec.format.types.BeanRoundTrip;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.JavaType;
@@ -15,6 +16,7 @@ import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.plumbing.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +34,9 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   private final JavaType declared;
   private final boolean canFail;
   private final boolean needsOnlyOrder;
-  private final Copier copier;
+
+  /// Null until the first snapshot, because most types need none.
+  private volatile @Nullable Copier copier;
 
   /// Null until the first copy, because a durable type needs none.
   private volatile @Nullable PeerCodec peer;
@@ -42,7 +46,6 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
     this.declared = new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the state");
     this.canFail = FragileParts.areIn(declared);
     this.needsOnlyOrder = canFail && !FragileParts.canChangeInPlace(declared);
-    this.copier = Copiers.ofWhole(declared);
   }
 
   @Override
@@ -70,9 +73,17 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
         FragileParts.checkOrder(declared, value, "the state");
         return value;
       }
-      var _ = write(value, new SameReferences());
-      var pass = new Copier.Pass();
-      Object copy = Objects.requireNonNull(copier.copy(value, null, pass));
+      IdentityHashMap<Object, BeanRoundTrip> written =
+          peer().writeWithBeans(value, type, new ByteOutput(MAX_BYTES), new SameReferences());
+      Copier.Pass pass =
+          new Copier.Pass()
+              .withBeans((conversion, bean) -> {
+                BeanRoundTrip trip = written.remove(bean);
+                return (trip != null && trip.type() == conversion.type)
+                    ? trip
+                    : conversion.roundTrip(bean);
+              });
+      Object copy = Objects.requireNonNull(copier().copy(value, null, pass));
       pass.alterations()
           .forEach((at, actual) -> {
             if (at.alteration() == Alteration.NO_COMPARATOR
@@ -87,7 +98,7 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   @Override
   public boolean isUnchanged(Object value, Object snapshot) {
     try {
-      return needsOnlyOrder ? value == snapshot : copier.isSame(value, snapshot);
+      return needsOnlyOrder ? value == snapshot : copier().isSame(value, snapshot);
     } catch (UnwritableException | MalformedException _) {
       return false; // the snapshot could be written
     }
@@ -97,6 +108,15 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
     var out = new ByteOutput(MAX_BYTES);
     peer().write(value, type, out, references);
     return out;
+  }
+
+  private Copier copier() {
+    Copier known = copier;
+    if (known == null) {
+      known = Copiers.ofWhole(declared);
+      copier = known;
+    }
+    return known;
   }
 
   private PeerCodec peer() {
