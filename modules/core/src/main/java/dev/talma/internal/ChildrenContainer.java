@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The children of one actor. A linked list holds all children in the order of
@@ -221,6 +222,14 @@ public final class ChildrenContainer {
       list.add(child);
     }
     return list;
+  }
+
+  synchronized boolean has(Predicate<ActorCell<?>> test) {
+    ActorCell<?> child = first;
+    while (child != null && !test.test(child)) {
+      child = child.after;
+    }
+    return child != null;
   }
 
   /// {@return the children that were added after some earlier ones}

@@ -192,7 +192,9 @@ final class LifecycleTermination {
           if (move != null) {
             move.collectSystemMessages(cell, had);
           }
-          had.endRun(new AskFailure.Stopped(cell, reason));
+          var failure = new AskFailure.Stopped(cell, reason);
+          had.endRun(failure);
+          had.endTies(_ -> true, failure); // those that a restart keeps
           if (had.passivation != null) {
             had.passivation.cancel();
           }

@@ -32,6 +32,11 @@ public class MessageFromRuntime extends MarkableEnvelope {
     return true;
   }
 
+  /// {@return the tie whose result this is; null if no tie can continue it as a poll}
+  @Nullable Tie cause() {
+    return null;
+  }
+
   /// {@return what any thread can call to give a message to the current run of an actor}
   ///
   /// @param isCurrent asked when the actor takes the message; false drops the message

@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.plumbing.ActorRole;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +50,9 @@ final class RejectionRestart {
 
   /// Remembers what the initialization code has set up, because it will do so again.
   static void onStarted(ActorRuntime<?> cell) {
-    ActorResources has = cell.hasChildren() ? cell.resources() : cell.resourcesIfAny();
+    RejectionRestart restart = of(cell);
+    TieRules.onStarted(cell, restart == null ? List.of() : restart.cancelled);
+    ActorResources has = cell.resourcesIfAny();
     if (has != null) {
       List<Timer> cancelled =
           has.rejectionRestart == null ? List.of() : has.rejectionRestart.cancelled;
@@ -59,8 +60,7 @@ final class RejectionRestart {
       has.timersOfStart =
           Stream.concat(cancelled.stream(), has.timers.stream().filter(it -> !it.hasKey()))
               .toList();
-      has.madeAtStart =
-          Set.copyOf(Stream.concat(childrenOf(cell), restorable(cell).map(Tie::id)).toList());
+      has.madeAtStart = Set.copyOf(restorable(cell).map(Tie::id).toList());
     }
   }
 
@@ -68,12 +68,6 @@ final class RejectionRestart {
   ///
   /// @param id equal for a tie of a message that the initialization code would set up again
   private record Tie(String what, Object id) {}
-
-  private static Stream<Object> childrenOf(ActorRuntime<?> cell) {
-    return cell.childList().stream()
-        .filter(it -> !HandoffUnmovableChecks.isOwnChild(it) && !(it instanceof Adapter))
-        .map(it -> it.id);
-  }
 
   /// {@return what `onRestore` could set up again}
   private static Stream<Tie> restorable(ActorRuntime<?> cell) {
@@ -86,9 +80,6 @@ final class RejectionRestart {
                 .filter(it -> !it.hasKey())
                 .map(it -> new Tie("a timer without a key", it.kind())),
             has.eventSubscriptions().map(it -> new Tie("a subscription", it)),
-            cell.childList().stream()
-                .filter(it -> it.blueprint.role() == ActorRole.TOPIC_SUBSCRIBER)
-                .map(it -> new Tie("a subscription", it.id)),
             has.adapterTypes().map(it -> new Tie("an adapter", List.of(it))),
             has.openAsks().stream()
                 .map(it -> new Tie(OPEN_ASK, List.of(OPEN_ASK, it.request.getClass()))))
@@ -96,7 +87,7 @@ final class RejectionRestart {
   }
 
   private static boolean isOwnChild(Object actor) {
-    return actor instanceof ActorCell<?> cell && HandoffUnmovableChecks.isOwnChild(cell);
+    return actor instanceof ActorCell<?> cell && Ties.isOfTalma(cell);
   }
 
   /// {@return something that a message has set up, and that the next run would lack}
@@ -108,14 +99,15 @@ final class RejectionRestart {
       return Optional.of("the readers of its stream");
     } else if (has.asyncWorkOfMessages > 0) {
       return Optional.of("the work of a ctx.async");
-    } else if (!childrenOf(cell).allMatch(has.madeAtStart::contains)) {
-      return Optional.of("a child");
     }
-    return restorable(cell)
-        .filter(it -> !has.madeAtStart.contains(it.id))
-        .map(Tie::what)
-        .filter(what -> !has.hasRestoreHook || what.equals(OPEN_ASK))
-        .findFirst();
+    return TieRules.lostByRejection(cell)
+        .map(kind -> kind.what)
+        .or(() ->
+            restorable(cell)
+                .filter(it -> !has.madeAtStart.contains(it.id))
+                .map(Tie::what)
+                .filter(what -> !has.hasRestoreHook || what.equals(OPEN_ASK))
+                .findFirst());
   }
 
   /// Called when the rejected message is complete.

@@ -38,7 +38,7 @@ public final class StreamTopicRelay<M> implements Consumer<M> {
   ///
   /// @throws IllegalStateException if a move would end the subscription: see [HandoffRestoreCheck]
   public static <M> Consumer<M> to(Context<M> ctx) {
-    HandoffRestoreCheck.check(ActorThreadLookup.currentCell(), "a subscription");
+    HandoffRestoreCheck.check(ActorThreadLookup.currentCell(), TieKind.TOPIC_SUBSCRIPTION);
     return ctx instanceof ActorContext<M> own
             && own.cell.blueprint.bound().filter(it -> it.overflow() == Overflow.BLOCK).isPresent()
         ? new StreamTopicRelay<>(own.cell)

@@ -21,6 +21,7 @@
 /// | messages and signals | [Envelope] | `Envelope`, `MarkableEnvelope`, `Message*`, `Signal*` |
 /// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies` |
 /// | load shedding | [LoadShedder] | `LoadShed*` |
+/// | what an actor has set up | [TieKind] | `Tie*` |
 /// | timers | [Timer] | `Time*` |
 /// | streams and topics | [StreamOutlet] | `Stream*` |
 /// | named actors | [NamedActorInitializer] | `Named*`, `SharedStateCheck` |

@@ -1,0 +1,201 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.plumbing.ActorRole;
+import dev.talma.remote.AskFailure;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The [Tie]s of one actor. An actor gets this object with its first tie. Its children and links are not
+/// recorded a second time: [#has] finds them where other threads change them. [TieRules] applies the table.
+///
+/// *Threading*: only the actor adds and ends ties. Any thread may find and remove them.
+public final class Ties {
+  /// Each kind has its ties in the order of their creation, by their keys. No inner map is empty.
+  @GuardedBy("this")
+  private final Map<TieKind, Map<Object, Tie>> byKind = new EnumMap<>(TieKind.class);
+
+  /// The kinds that the current message has set up: see [TieRules#onCreated]. Only the actor.
+  final Set<TieKind> ofMessage = EnumSet.noneOf(TieKind.class);
+
+  /// The ties that the actor had at the end of its initialization code: see [TieRules#onStarted].
+  List<Tie> ofStart = List.of();
+
+  /// The timers of that code that a message of an earlier run has cancelled, before a rejection.
+  List<Timer> cancelledEarlier = List.of();
+
+  static Ties of(ActorCell<?> cell) {
+    ActorResources has = cell.resources();
+    Ties ties = has.ties;
+    if (ties == null) {
+      ties = new Ties();
+      has.ties = ties;
+    }
+    return ties;
+  }
+
+  static @Nullable Ties ifAny(ActorCell<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has == null ? null : has.ties;
+  }
+
+  /// Checks and records a tie that needs no class of its own.
+  ///
+  /// @param atEndOfRun ends the tie, unless it was removed before
+  /// @return what removes the tie
+  /// @throws IllegalStateException if a move would lose the tie: see [HandoffRestoreCheck]
+  static Cancellable add(ActorRuntime<?> cell, TieKind kind, Runnable atEndOfRun) {
+    HandoffRestoreCheck.check(cell, kind);
+    TieRules.onCreated(cell, kind);
+    Tie tie =
+        new Tie(cell, kind, null) {
+          @Override
+          void end(AskFailure failure) {
+            atEndOfRun.run();
+          }
+        };
+    of(cell).put(tie, tie);
+    return () -> remove(cell, tie);
+  }
+
+  /// @param key by which the tie is found; usually the tie itself
+  synchronized void put(Object key, Tie tie) {
+    byKind.computeIfAbsent(tie.kind, _ -> new LinkedHashMap<>(2)).put(key, tie);
+  }
+
+  static @Nullable Tie get(ActorCell<?> cell, TieKind kind, Object key) {
+    Ties ties = ifAny(cell);
+    return ties == null ? null : ties.get(kind, key);
+  }
+
+  private synchronized @Nullable Tie get(TieKind kind, Object key) {
+    Map<Object, Tie> all = byKind.get(kind);
+    return all == null ? null : all.get(key);
+  }
+
+  static void remove(ActorCell<?> cell, Tie tie) {
+    Tie _ = remove(cell, tie.kind, tie);
+  }
+
+  /// {@return the removed tie; null if the actor had none with this key}
+  static @Nullable Tie remove(ActorCell<?> cell, TieKind kind, Object key) {
+    Ties ties = ifAny(cell);
+    return ties == null ? null : ties.remove(kind, key);
+  }
+
+  private synchronized @Nullable Tie remove(TieKind kind, Object key) {
+    Map<Object, Tie> all = byKind.get(kind);
+    Tie removed = all == null ? null : all.remove(key);
+    if (all != null && all.isEmpty()) {
+      byKind.remove(kind); // a hash table never shrinks by itself
+    }
+    return removed;
+  }
+
+  /// Whether an actor has such a tie. The test runs under a lock, so it must take none.
+  static boolean has(ActorCell<?> cell, TieKind kind, Predicate<Tie> test) {
+    if (kind == TieKind.LINK) {
+      return cell.relations().hasLink(other -> test.test(new Link(cell, other)));
+    } else if (kind == TieKind.CHILD
+        || kind == TieKind.TOPIC_SUBSCRIPTION
+        || kind == TieKind.HELPER) {
+      return cell.hasChildren()
+          && cell.children().has(it -> kindOf(it) == kind && test.test(new Child(kind, it.id)));
+    }
+    Ties ties = ifAny(cell);
+    return ties != null && ties.has(kind, test);
+  }
+
+  private synchronized boolean has(TieKind kind, Predicate<Tie> test) {
+    Map<Object, Tie> all = byKind.get(kind);
+    return all != null && all.values().stream().anyMatch(test);
+  }
+
+  /// {@return the ties of one kind, which all have this class}
+  static <T extends Tie> List<T> all(ActorCell<?> cell, TieKind kind, Class<T> type) {
+    List<T> all = new ArrayList<>();
+    boolean _ = has(cell, kind, it -> !all.add(type.cast(it)));
+    return all;
+  }
+
+  /// Ends the recorded ties of some kinds. The [ChildStopper] ends the children.
+  void end(Predicate<TieKind> kinds, AskFailure failure) {
+    for (TieKind kind : TieKind.ALL.reversed()) {
+      if (kinds.test(kind)) {
+        recorded(kind)
+            .forEach((key, tie) -> {
+              tie.end(failure);
+              Tie _ = remove(kind, key);
+            });
+      }
+    }
+  }
+
+  void forgetRun() {
+    ofMessage.clear();
+    ofStart = List.of();
+    cancelledEarlier = List.of();
+  }
+
+  private synchronized Map<Object, Tie> recorded(TieKind kind) {
+    Map<Object, Tie> all = byKind.get(kind);
+    return all == null ? Map.of() : new LinkedHashMap<>(all);
+  }
+
+  // --- children and links
+
+  static TieKind kindOf(ActorCell<?> child) {
+    if (child.blueprint.role() == ActorRole.TOPIC_SUBSCRIBER) {
+      return TieKind.TOPIC_SUBSCRIPTION;
+    }
+    return isOfTalma(child) || child instanceof Adapter ? TieKind.HELPER : TieKind.CHILD;
+  }
+
+  /// Whether an actor belongs to a stream, a topic or a `ctx.async`.
+  static boolean isOfTalma(ActorCell<?> actor) {
+    ActorRole role = actor.blueprint.role();
+    return role.isStreamStage() || role == ActorRole.ASYNC_WORKER;
+  }
+
+  private static final class Child extends Tie {
+    private final long id;
+
+    Child(TieKind kind, long id) {
+      super(kind);
+      this.id = id;
+    }
+
+    @Override
+    Object likeness() {
+      return id;
+    }
+  }
+
+  private static final class Link extends Tie {
+    private final boolean reportsEnd;
+
+    Link(ActorCell<?> cell, AbstractActorRef<?> other) {
+      super(TieKind.LINK);
+      this.reportsEnd = cell.owns(other) || cell.resources().trapsExits;
+    }
+
+    /// An ended child leaves its owner before it notifies its links: see [LifecycleTermination].
+    @Override
+    boolean isOpen() {
+      return reportsEnd;
+    }
+
+    @Override
+    boolean canAnswer() {
+      return false;
+    }
+  }
+}
