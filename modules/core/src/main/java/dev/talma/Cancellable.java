@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.internal.ActorResources;
+import dev.talma.internal.Ties;
 import java.util.Objects;
 
 /// Cancels a timer, a monitor or a subscription.
@@ -19,7 +19,7 @@ public interface Cancellable {
   ///
   /// @param subscription the subscription to cancel when the actor restarts or ends
   static Cancellable endingWithRun(Cancellable subscription) {
-    return ActorResources.ofRun(
+    return Ties.subscription(
         Objects.requireNonNull(subscription, "subscription"), subscription::cancel);
   }
 }

@@ -66,6 +66,32 @@ public final class Ties {
     return () -> remove(cell, tie);
   }
 
+  /// {@return a subscription that also ends with the run of the calling actor, if there is one}
+  public static Cancellable subscription(Cancellable subscription, Runnable atEndOfRun) {
+    if (!(ActorThreadLookup.currentCell() instanceof ActorRuntime<?> cell)) {
+      return subscription;
+    }
+    try {
+      Cancellable tie = add(cell, TieKind.SUBSCRIPTION, atEndOfRun);
+      return () -> {
+        tie.cancel();
+        subscription.cancel();
+      };
+    } catch (IllegalStateException refused) {
+      atEndOfRun.run();
+      subscription.cancel();
+      throw refused;
+    }
+  }
+
+  /// See [dev.talma.remote.Gateway#holdsLock]. A spawned actor does not release its lock, because it may be
+  /// a task or the worker of a `ctx.async` that returns the lease as its result.
+  public static Cancellable lock(Runnable release) {
+    return ActorThreadLookup.currentCell() instanceof ActorRuntime<?> cell
+        ? add(cell, TieKind.LOCK, cell.isNamed ? release : () -> {})
+        : () -> {};
+  }
+
   /// @param key by which the tie is found; usually the tie itself
   synchronized void put(Object key, Tie tie) {
     byKind.computeIfAbsent(tie.kind, _ -> new LinkedHashMap<>(2)).put(key, tie);

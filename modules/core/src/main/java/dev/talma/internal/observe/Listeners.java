@@ -6,8 +6,8 @@ import dev.talma.Cancellable;
 import dev.talma.Overflow;
 import dev.talma.internal.AbstractActorRef;
 import dev.talma.internal.ActorCell;
-import dev.talma.internal.ActorResources;
 import dev.talma.internal.ActorThreadLookup;
+import dev.talma.internal.Ties;
 import dev.talma.observation.SystemEvent;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ public final class Listeners {
       EventBus events, Class<E> type, ActorRef<? super E> subscriber) {
     Objects.requireNonNull(type, "type");
     EventBus.Subscription subscription = events.subscribe(type, subscriber(subscriber));
-    return ActorResources.ofRun(subscription, subscription::endWithRun);
+    return Ties.subscription(subscription, subscription::endWithRun);
   }
 
   /// {@return the actor of this system to which a reference leads} The reference of a named actor
