@@ -7,7 +7,6 @@ import dev.talma.Request;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Tracing.Trace;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +43,37 @@ public final class Adapter<T> extends HandlerCell<T> {
   /// adapter. Only the actor itself may call this.
   @SuppressWarnings("unchecked") // the key is the class of T
   static <T> ActorRef<T> of(ActorRuntime<?> actor, Class<T> type, Function<? super T, ?> function) {
-    Map<Class<?>, Adapter<?>> adapters = actor.resources().adapters();
-    var there = (Adapter<T>) adapters.get(type);
-    if (there != null && !there.isEnding()) {
-      there.function = function;
-      return there;
+    if (Ties.get(actor, TieKind.ADAPTER, type) instanceof OfType there && there.isOpen()) {
+      var adapter = (Adapter<T>) there.adapter;
+      adapter.function = function;
+      return adapter;
     }
     Adapter<T> made = new Adapter<>(actor, function);
     actor.children().add(made);
     actor.system.begin(made, _ -> {});
-    adapters.put(type, made);
+    Ties.of(actor).put(type, new OfType(type, made));
     return made;
+  }
+
+  private static final class OfType extends Tie {
+    private final Class<?> type;
+    private final Adapter<?> adapter;
+
+    OfType(Class<?> type, Adapter<?> adapter) {
+      super(TieKind.ADAPTER);
+      this.type = type;
+      this.adapter = adapter;
+    }
+
+    @Override
+    boolean isOpen() {
+      return !adapter.isEnding();
+    }
+
+    @Override
+    Object likeness() {
+      return type;
+    }
   }
 
   // --- sending

@@ -79,7 +79,6 @@ final class RejectionRestart {
             has.timers.stream()
                 .filter(it -> !it.hasKey())
                 .map(it -> new Tie("a timer without a key", it.kind())),
-            has.adapterTypes().map(it -> new Tie("an adapter", List.of(it))),
             has.openAsks().stream()
                 .map(it -> new Tie(OPEN_ASK, List.of(OPEN_ASK, it.request.getClass()))))
         .flatMap(it -> it);

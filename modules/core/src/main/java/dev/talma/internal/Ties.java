@@ -10,8 +10,10 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The [Tie]s of one actor. An actor gets this object with its first tie. Its children and links are not
@@ -90,6 +92,26 @@ public final class Ties {
     return ActorThreadLookup.currentCell() instanceof ActorRuntime<?> cell
         ? add(cell, TieKind.LOCK, cell.isNamed ? release : () -> {})
         : () -> {};
+  }
+
+  /// {@return the object that a library keeps for this run, created at the first call}
+  @SuppressWarnings("unchecked") // the library uses the key for one type only
+  static <T> T libraryObject(ActorCell<?> cell, Object key, Supplier<? extends T> factory) {
+    if (get(cell, TieKind.LIBRARY_OBJECT, key) instanceof LibraryObject there) {
+      return (T) there.value;
+    }
+    T made = Objects.requireNonNull(factory.get(), "the object of the run");
+    of(cell).put(key, new LibraryObject(made));
+    return made;
+  }
+
+  private static final class LibraryObject extends Tie {
+    final Object value;
+
+    LibraryObject(Object value) {
+      super(TieKind.LIBRARY_OBJECT);
+      this.value = value;
+    }
   }
 
   /// @param key by which the tie is found; usually the tie itself
