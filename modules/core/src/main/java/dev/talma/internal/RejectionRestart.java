@@ -73,19 +73,12 @@ final class RejectionRestart {
   private static Stream<Tie> restorable(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     return Stream.of(
-            has.watches.stream()
-                .filter(it -> !isOwnChild(it.watched))
-                .map(it -> new Tie("a monitor", it)),
             has.timers.stream()
                 .filter(it -> !it.hasKey())
                 .map(it -> new Tie("a timer without a key", it.kind())),
             has.openAsks().stream()
                 .map(it -> new Tie(OPEN_ASK, List.of(OPEN_ASK, it.request.getClass()))))
         .flatMap(it -> it);
-  }
-
-  private static boolean isOwnChild(Object actor) {
-    return actor instanceof ActorCell<?> cell && Ties.isOfTalma(cell);
   }
 
   /// {@return something that a message has set up, and that the next run would lack}
