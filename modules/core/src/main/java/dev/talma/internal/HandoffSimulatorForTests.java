@@ -121,7 +121,7 @@ final class HandoffSimulatorForTests {
 
   private static boolean isFromOutside(ActorRuntime<?> cell, Envelope handled) {
     if (handled instanceof Timer.Tick tick) {
-      return tick.isOfMovedTimer();
+      return tick.timer().causesTrialMove();
     }
     return handled.isCounted()
         && !(handled.message instanceof MovedTimer)

@@ -37,14 +37,12 @@ final class RejectionRestart {
   /// Whether the initialization code of the next run has begun.
   private boolean hasNextRun;
 
-  private RejectionRestart(ActorResources has, Envelope message, Optional<Throwable> loss) {
+  private RejectionRestart(ActorCell<?> cell, Envelope message, Optional<Throwable> loss) {
     this.message = message;
     this.loss = loss;
-    this.cancelled = has.timersOfStart.stream().filter(Timer::isCancelled).toList();
-    for (Timer timer : has.timers) {
-      if (!timer.hasKey()) {
-        dueTimes.merge(timer.message(), timer.nextDue(), (a, b) -> a - b < 0 ? a : b);
-      }
+    this.cancelled = TieRules.cancelledAfterStart(cell);
+    for (Timer timer : Ties.all(cell, TieKind.TIMER, Timer.class)) {
+      dueTimes.merge(timer.message(), timer.nextDue(), (a, b) -> a - b < 0 ? a : b);
     }
   }
 
@@ -54,12 +52,7 @@ final class RejectionRestart {
     TieRules.onStarted(cell, restart == null ? List.of() : restart.cancelled);
     ActorResources has = cell.resourcesIfAny();
     if (has != null) {
-      List<Timer> cancelled =
-          has.rejectionRestart == null ? List.of() : has.rejectionRestart.cancelled;
       has.rejectionRestart = null;
-      has.timersOfStart =
-          Stream.concat(cancelled.stream(), has.timers.stream().filter(it -> !it.hasKey()))
-              .toList();
       has.madeAtStart = Set.copyOf(restorable(cell).map(Tie::id).toList());
     }
   }
@@ -73,9 +66,6 @@ final class RejectionRestart {
   private static Stream<Tie> restorable(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     return Stream.of(
-            has.timers.stream()
-                .filter(it -> !it.hasKey())
-                .map(it -> new Tie("a timer without a key", it.kind())),
             has.openAsks().stream()
                 .map(it -> new Tie(OPEN_ASK, List.of(OPEN_ASK, it.request.getClass()))))
         .flatMap(it -> it);
@@ -114,7 +104,7 @@ final class RejectionRestart {
                                 message.messageType(),
                                 rejection.getClass().getName(),
                                 what))));
-    cell.resources().rejectionRestart = new RejectionRestart(cell.resources(), message, loss);
+    cell.resources().rejectionRestart = new RejectionRestart(cell, message, loss);
   }
 
   /// {@return the restart between a rejection and the first message of the next run; null if there is

@@ -87,7 +87,12 @@ final class TieRules {
   /// Whether the actor has begun something that will certainly send it one message. A timer counts only in a
   /// message that has set one.
   static boolean willAnswer(ActorCell<?> cell) {
-    return delayMove(cell) || Ties.has(cell, TieKind.ASYNC_WORK, _ -> true);
+    Ties ties = Ties.ifAny(cell);
+    return delayMove(cell)
+        || Ties.has(cell, TieKind.ASYNC_WORK, _ -> true)
+        || (ties != null
+            && ties.ofMessage.contains(TieKind.TIMER)
+            && Ties.has(cell, TieKind.TIMER, it -> it instanceof Timer timer && timer.isPause()));
   }
 
   /// Whether a tie may send the actor a message, but perhaps never does.
@@ -99,7 +104,7 @@ final class TieRules {
 
   /// Remembers what the initialization code of a durable actor has set up, because it will do so again.
   static void onStarted(ActorRuntime<?> cell, List<Timer> cancelledEarlier) {
-    if (cell.hasChildren() || Ties.ifAny(cell) != null) {
+    if (cell.hasChildren() || Ties.ifAny(cell) != null || !cancelledEarlier.isEmpty()) {
       Ties.of(cell).cancelledEarlier = cancelledEarlier;
       Ties.of(cell).ofStart =
           TieKind.ALL.stream()
@@ -107,6 +112,18 @@ final class TieRules {
               .flatMap(kind -> Ties.all(cell, kind, Tie.class).stream())
               .toList();
     }
+  }
+
+  /// {@return the timers without a key that the initialization code has set, and a message has cancelled}
+  static List<Timer> cancelledAfterStart(ActorCell<?> cell) {
+    Ties ties = Ties.ifAny(cell);
+    List<Timer> cancelled = new ArrayList<>(ties == null ? List.of() : ties.cancelledEarlier);
+    for (Tie tie : ofStart(cell)) {
+      if (tie instanceof Timer timer && timer.isCancelled()) {
+        cancelled.add(timer);
+      }
+    }
+    return cancelled;
   }
 
   /// {@return a kind of which a message has set up a tie that the next run would lack}
