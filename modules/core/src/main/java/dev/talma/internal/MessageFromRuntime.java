@@ -56,34 +56,31 @@ public class MessageFromRuntime extends MarkableEnvelope {
   /// A message that only one run of the receiver may get: the outcome of an ask, the end of a
   /// monitored actor, or the exit of a child. After a restart, such a message can still be in the
   /// mailbox if the former run has put it on hold, or has skipped it in a selective receive.
-  static class OfRun extends MessageFromRuntime {
+  static final class OfRun extends MessageFromRuntime {
     private final ActorCell<?> receiver;
     private final int run;
+    private final @Nullable Tie cause;
 
-    OfRun(ActorCell<?> receiver, Object message, @Nullable ActorRef<?> sender, Trace trace) {
-      super(message, sender, trace);
-      this.receiver = receiver;
-      this.run = receiver.restarts();
-    }
-
-    @Override
-    final boolean isWanted() {
-      return run == receiver.restarts();
-    }
-  }
-
-  /// The outcome of an ask that has a [ContextAsk#root].
-  static final class OfStartCode extends OfRun {
-    final ContextAsk.StartAsk root;
-
-    OfStartCode(
+    OfRun(
         ActorCell<?> receiver,
         Object message,
         @Nullable ActorRef<?> sender,
         Trace trace,
-        ContextAsk.StartAsk root) {
-      super(receiver, message, sender, trace);
-      this.root = root;
+        @Nullable Tie cause) {
+      super(message, sender, trace);
+      this.receiver = receiver;
+      this.run = receiver.restarts();
+      this.cause = cause;
+    }
+
+    @Override
+    @Nullable Tie cause() {
+      return cause;
+    }
+
+    @Override
+    boolean isWanted() {
+      return run == receiver.restarts();
     }
   }
 

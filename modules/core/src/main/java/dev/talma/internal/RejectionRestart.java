@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a durable handler or loop begin again after a [rejection][Rejections], because Talma cannot
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor.
 final class RejectionRestart {
-  private static final String OPEN_ASK = "the outcome of a ctx.ask";
 
   /// The message that was rejected.
   final Envelope message;
@@ -46,29 +43,13 @@ final class RejectionRestart {
     }
   }
 
-  /// Remembers what the initialization code has set up, because it will do so again.
+  /// Called after the initialization code of each run.
   static void onStarted(ActorRuntime<?> cell) {
     RejectionRestart restart = of(cell);
     TieRules.onStarted(cell, restart == null ? List.of() : restart.cancelled);
-    ActorResources has = cell.resourcesIfAny();
-    if (has != null) {
-      has.rejectionRestart = null;
-      has.madeAtStart = Set.copyOf(restorable(cell).map(Tie::id).toList());
+    if (restart != null) {
+      cell.resources().rejectionRestart = null;
     }
-  }
-
-  /// Something that ends with a run.
-  ///
-  /// @param id equal for a tie of a message that the initialization code would set up again
-  private record Tie(String what, Object id) {}
-
-  /// {@return what `onRestore` could set up again}
-  private static Stream<Tie> restorable(ActorRuntime<?> cell) {
-    ActorResources has = cell.resources();
-    return Stream.of(
-            has.openAsks().stream()
-                .map(it -> new Tie(OPEN_ASK, List.of(OPEN_ASK, it.request.getClass()))))
-        .flatMap(it -> it);
   }
 
   /// {@return something that a message has set up, and that the next run would lack}
@@ -81,14 +62,7 @@ final class RejectionRestart {
     } else if (has.asyncWorkOfMessages > 0) {
       return Optional.of("the work of a ctx.async");
     }
-    return TieRules.lostByRejection(cell)
-        .map(kind -> kind.what)
-        .or(() ->
-            restorable(cell)
-                .filter(it -> !has.madeAtStart.contains(it.id))
-                .map(Tie::what)
-                .filter(what -> !has.hasRestoreHook || what.equals(OPEN_ASK))
-                .findFirst());
+    return TieRules.lostByRejection(cell).map(kind -> kind.what);
   }
 
   /// Called when the rejected message is complete.
