@@ -324,7 +324,7 @@ final class LifecycleTermination {
   static void releaseDeferred(ActorRuntime<?> cell, ExitReason reason) {
     ActorResources had = cell.resourcesIfAny();
     if (had != null) {
-      had.releaseDeferred(new AskFailure.Stopped(cell, reason));
+      had.endTies(OpenAsks::isDeferred, new AskFailure.Stopped(cell, reason));
     }
   }
 

@@ -55,10 +55,8 @@ final class RejectionRestart {
   /// {@return something that a message has set up, and that the next run would lack}
   private static Optional<String> lossOf(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
-    if (has.hasDeferredCall() || DurableWorkDispatcher.hasDeferredRequest(cell)) {
-      return Optional.of("a deferred reply");
-    } else if (has.hasReaders()) {
-      return Optional.of("the readers of its stream");
+    if (DurableWorkDispatcher.hasDeferredRequest(cell)) {
+      return Optional.of(TieKind.DEFERRED_REPLY.what);
     } else if (has.asyncWorkOfMessages > 0) {
       return Optional.of("the work of a ctx.async");
     }
