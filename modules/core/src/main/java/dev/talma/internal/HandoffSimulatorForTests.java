@@ -109,7 +109,7 @@ final class HandoffSimulatorForTests {
     HandoffBookkeeping state = has.handoff();
     state.hasHadMessage |= handled != null && isFromOutside(cell, handled);
     if (state.hasHadMessage
-        && !has.awaitsOutcome(cell)
+        && !TieRules.delayMove(cell)
         && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
         && cell.lifecycle == LifecycleState.RUNNING
         && cell.runEndReason == null

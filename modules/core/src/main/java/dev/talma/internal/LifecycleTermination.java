@@ -187,7 +187,7 @@ final class LifecycleTermination {
       case RESOURCES -> {
         ActorResources had = cell.resourcesIfAny();
         if (had != null) {
-          RuntimeLog.logAbandonedWork(cell, had, reason);
+          RuntimeLog.logAbandonedWork(cell, reason);
           Handoff move = cell.move();
           if (move != null) {
             move.collectSystemMessages(cell, had);

@@ -52,30 +52,22 @@ final class RejectionRestart {
     }
   }
 
-  /// {@return something that a message has set up, and that the next run would lack}
-  private static Optional<String> lossOf(ActorRuntime<?> cell) {
-    ActorResources has = cell.resources();
-    if (DurableWorkDispatcher.hasDeferredRequest(cell)) {
-      return Optional.of(TieKind.DEFERRED_REPLY.what);
-    } else if (has.asyncWorkOfMessages > 0) {
-      return Optional.of("the work of a ctx.async");
-    }
-    return TieRules.lostByRejection(cell).map(kind -> kind.what);
-  }
-
   /// Called when the rejected message is complete.
   static void begin(ActorRuntime<?> cell, Throwable rejection, Envelope message) {
+    Optional<TieKind> lost =
+        DurableWorkDispatcher.hasDeferredRequest(cell)
+            ? Optional.of(TieKind.DEFERRED_REPLY)
+            : TieRules.lostByRejection(cell);
     Optional<Throwable> loss =
-        lossOf(cell)
-            .map(what ->
-                new IllegalStateException(
-                    PlainText.of(
-                        "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
-                            .formatted(
-                                cell,
-                                message.messageType(),
-                                rejection.getClass().getName(),
-                                what))));
+        lost.map(kind ->
+            new IllegalStateException(
+                PlainText.of(
+                    "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
+                        .formatted(
+                            cell,
+                            message.messageType(),
+                            rejection.getClass().getName(),
+                            kind.what))));
     cell.resources().rejectionRestart = new RejectionRestart(cell, message, loss);
   }
 
