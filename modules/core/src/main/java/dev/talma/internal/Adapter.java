@@ -56,23 +56,16 @@ public final class Adapter<T> extends HandlerCell<T> {
   }
 
   private static final class OfType extends Tie {
-    private final Class<?> type;
     private final Adapter<?> adapter;
 
     OfType(Class<?> type, Adapter<?> adapter) {
-      super(TieKind.ADAPTER);
-      this.type = type;
+      super(TieKind.ADAPTER, type);
       this.adapter = adapter;
     }
 
     @Override
     boolean isOpen() {
       return !adapter.isEnding();
-    }
-
-    @Override
-    Object likeness() {
-      return type;
     }
   }
 
@@ -127,7 +120,7 @@ public final class Adapter<T> extends HandlerCell<T> {
   ///
   /// @return the result of the function; null if there is nothing to handle
   static @Nullable Envelope admit(ActorRuntime<?> cell, Adapted adapted) {
-    Envelope envelope = adapted.envelope();
+    var envelope = (Envelope) adapted;
     Adapter<?> adapter = adapted.adapter();
     if (adapted.isRefused() || !envelope.isWanted()) {
       return null;
@@ -190,8 +183,6 @@ public final class Adapter<T> extends HandlerCell<T> {
 
     /// {@return the envelope that was sent to the adapter}
     Envelope origin();
-
-    Envelope envelope();
 
     /// Called when the adapter's function has thrown an exception, and the message has become a
     /// dead letter. Marks the envelope, because it may still be in the mailbox, and must not be
@@ -268,11 +259,6 @@ public final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    public Envelope envelope() {
-      return this;
-    }
-
-    @Override
     public void refuse() {
       refused = true;
     }
@@ -305,11 +291,6 @@ public final class Adapter<T> extends HandlerCell<T> {
 
     @Override
     public Envelope origin() {
-      return this;
-    }
-
-    @Override
-    public Envelope envelope() {
       return this;
     }
 

@@ -9,6 +9,7 @@ import dev.talma.streams.Subscribe;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -79,14 +80,27 @@ final class HandoffSimulatorForTests {
   /// Whether the type of an actor has trial moves.
   static boolean isFor(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();
-    return has != null && has.isOnTrial();
+    return has != null && has.trial != null;
+  }
+
+  /// What an actor records for its trial moves.
+  static final class Trial {
+    /// Whether this run has had a message that the actor has not caused itself.
+    boolean hasHadMessage;
+
+    /// When the last trial move has stopped the timers, in nanoseconds of the system's time source.
+    long movedAt;
+  }
+
+  private static Trial trialOf(ActorRuntime<?> cell) {
+    return Objects.requireNonNull(cell.resources().trial);
   }
 
   /// {@return the time since the last trial move; zero without trial moves} A test may advance its clock
   /// during a trial move, which must not delay a timer.
   static long nanosSinceMove(ActorRuntime<?> cell) {
     return isFor(cell) && cell.system.extension().isEmpty()
-        ? cell.system.time().nanoTime() - cell.resources().handoff().trialMovedAt
+        ? cell.system.time().nanoTime() - trialOf(cell).movedAt
         : 0;
   }
 
@@ -102,13 +116,12 @@ final class HandoffSimulatorForTests {
   /// the moves would never end. So a run first needs a message from outside, or from a timer that
   /// has moved.
   static void beginIfPossible(ActorRuntime<?> cell, @Nullable Envelope handled) {
-    ActorResources has = cell.resources();
     if (cell.runEndReason == null) {
       completeIfMoving(cell);
     }
-    HandoffBookkeeping state = has.handoff();
-    state.hasHadMessage |= handled != null && isFromOutside(cell, handled);
-    if (state.hasHadMessage
+    Trial trial = trialOf(cell);
+    trial.hasHadMessage |= handled != null && isFromOutside(cell, handled);
+    if (trial.hasHadMessage
         && !TieRules.delayMove(cell)
         && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
         && cell.lifecycle == LifecycleState.RUNNING
@@ -121,7 +134,7 @@ final class HandoffSimulatorForTests {
 
   private static boolean isFromOutside(ActorRuntime<?> cell, Envelope handled) {
     if (handled instanceof Timer.Tick tick) {
-      return tick.timer().causesTrialMove();
+      return tick.cause != null && tick.cause.causesTrialMove();
     }
     return handled.isCounted()
         && !(handled.message instanceof MovedTimer)
@@ -137,10 +150,9 @@ final class HandoffSimulatorForTests {
     ActorResources has = cell.resources();
     Object state = has.stateToLeave();
     List<SystemMessage> timers = HandoffTimeouts.withTimers(cell, has);
-    has.handoff().trialMovedAt = cell.system.time().nanoTime();
-    has.endRun(new AskFailure.Stopped(cell, REASON));
-    has.stateSource = null;
-    has.saved = null;
+    trialOf(cell).movedAt = cell.system.time().nanoTime();
+    has.endRun(new AskFailure.Stopped(cell, REASON), /* hasRejected= */ false);
+    has.begin(null);
     cell.commitHooks().prepareRestart();
     cell.commitHooks().reloadState();
     if (state != null) {

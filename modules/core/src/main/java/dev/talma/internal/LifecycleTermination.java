@@ -193,8 +193,10 @@ final class LifecycleTermination {
             move.collectSystemMessages(cell, had);
           }
           var failure = new AskFailure.Stopped(cell, reason);
-          had.endRun(failure);
-          had.endTies(_ -> true, failure); // those that a restart keeps
+          had.endRun(failure, /* hasRejected= */ false);
+          if (had.ties != null) { // those that a restart keeps
+            had.ties.end(_ -> true, failure);
+          }
           if (had.passivation != null) {
             had.passivation.cancel();
           }
@@ -322,9 +324,9 @@ final class LifecycleTermination {
 
   /// Fails the asks whose reply the actor has deferred, after a crash or a kill.
   static void releaseDeferred(ActorRuntime<?> cell, ExitReason reason) {
-    ActorResources had = cell.resourcesIfAny();
-    if (had != null) {
-      had.endTies(OpenAsks::isDeferred, new AskFailure.Stopped(cell, reason));
+    Ties ties = Ties.ifAny(cell);
+    if (ties != null) {
+      ties.end(OpenAsks::isDeferred, new AskFailure.Stopped(cell, reason));
     }
   }
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public class MessageFromRuntime extends MarkableEnvelope {
   private final Trace trace;
 
+  /// The tie whose result this is; null if there is none. A new tie may continue it as a poll.
+  @Nullable Tie cause;
+
   public MessageFromRuntime(Object message, @Nullable ActorRef<?> sender, Trace trace) {
     super(message, sender);
     this.trace = trace;
@@ -30,11 +33,6 @@ public class MessageFromRuntime extends MarkableEnvelope {
   @Override
   public boolean isExempt() {
     return true;
-  }
-
-  /// {@return the tie whose result this is; null if no tie can continue it as a poll}
-  @Nullable Tie cause() {
-    return null;
   }
 
   /// {@return what any thread can call to give a message to the current run of an actor}
@@ -59,23 +57,16 @@ public class MessageFromRuntime extends MarkableEnvelope {
   static final class OfRun extends MessageFromRuntime {
     private final ActorCell<?> receiver;
     private final int run;
-    private final @Nullable Tie cause;
 
-    OfRun(
-        ActorCell<?> receiver,
-        Object message,
-        @Nullable ActorRef<?> sender,
-        Trace trace,
-        @Nullable Tie cause) {
+    OfRun(ActorCell<?> receiver, Object message, @Nullable ActorRef<?> sender, Trace trace) {
       super(message, sender, trace);
       this.receiver = receiver;
       this.run = receiver.restarts();
-      this.cause = cause;
     }
 
-    @Override
-    @Nullable Tie cause() {
-      return cause;
+    OfRun causedBy(@Nullable Tie tie) {
+      cause = tie;
+      return this;
     }
 
     @Override

@@ -31,7 +31,7 @@ public record NamedActorInitializer(ActorType<?> type, String name, Optional<Obj
       ((ActorRuntime<?>) child).moveStage = HandoffUnmovableChecks.STARTING;
     }
     if (HiddenOptions.get().hasTrialMoves(type)) {
-      child.resources().handoff().isOnTrial = true;
+      child.resources().trial = new HandoffSimulatorForTests.Trial();
     }
     type.idleTimeout()
         .filter(_ -> !type.alwaysRunning().contains(name))

@@ -16,7 +16,7 @@ final class OpenAsks extends Tie {
   private int purgeAt = PURGE_AT;
 
   private OpenAsks(TieKind kind) {
-    super(kind);
+    super(kind, null);
   }
 
   static boolean isDeferred(TieKind kind) {
@@ -29,15 +29,11 @@ final class OpenAsks extends Tie {
       all = new OpenAsks(kind);
       Ties.of(cell).put(kind, all);
     }
-    all.add(ask);
-  }
-
-  private void add(PendingAsk ask) {
-    if (asks.size() >= purgeAt) {
-      asks.removeIf(each -> each.outcome() != null);
-      purgeAt = Math.max(PURGE_AT, 2 * asks.size());
+    if (all.asks.size() >= all.purgeAt) {
+      all.asks.removeIf(each -> each.outcome() != null);
+      all.purgeAt = Math.max(PURGE_AT, 2 * all.asks.size());
     }
-    asks.add(ask);
+    all.asks.add(ask);
   }
 
   @Override

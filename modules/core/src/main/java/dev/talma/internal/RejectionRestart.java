@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor.
 final class RejectionRestart {
-
   /// The message that was rejected.
   final Envelope message;
 
@@ -67,7 +66,7 @@ final class RejectionRestart {
                             cell,
                             message.messageType(),
                             rejection.getClass().getName(),
-                            kind.what))));
+                            kind.what()))));
     cell.resources().rejectionRestart = new RejectionRestart(cell, message, loss);
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// round. Each round has the origin of the first one.
 ///
 /// *Threading*: the actor creates a tie. Its methods run under the lock of the [Ties], except for [#end].
-abstract class Tie {
+class Tie {
   private enum Origin {
     START,
     /// Work of a server's first events. It may be endless, as a poll is. But it may also load what waiting
@@ -26,21 +26,29 @@ abstract class Tie {
   }
 
   final TieKind kind;
+
+  /// What the tie is about. After a rejection, a tie of the initialization code takes the place of each tie
+  /// with the same kind and an equal subject.
+  final Object subject;
+
   private Origin origin = Origin.MESSAGE;
 
   /// The job of the poll that has led to this tie; null if there is none.
   private @Nullable Object poll;
 
-  /// For a tie that does not know its origin. Only [Ties#onStarted] can excuse it.
-  Tie(TieKind kind) {
+  /// For a tie that does not know its origin: see [TieRules#onStarted].
+  ///
+  /// @param subject null if no other tie can take the place of this one
+  Tie(TieKind kind, @Nullable Object subject) {
     this.kind = kind;
+    this.subject = subject == null ? this : subject;
   }
 
   /// @param job equal for the rounds of a poll; null if this kind has no polls
-  Tie(ActorRuntime<?> cell, TieKind kind, @Nullable Object job) {
-    this.kind = kind;
+  Tie(ActorRuntime<?> cell, TieKind kind, @Nullable Object subject, @Nullable Object job) {
+    this(kind, subject);
     Envelope message = kind == TieKind.ASK ? cell.current : cell.latest();
-    Tie cause = message instanceof MessageFromRuntime made ? made.cause() : null;
+    Tie cause = message instanceof MessageFromRuntime made ? made.cause : null;
     Object polled = cause != null && cause.getClass() == getClass() ? cause.poll : null;
     origin = originOf(cell, kind, polled != null && polled.equals(job) ? cause : null);
     if (origin == Origin.START || origin == Origin.FIRST_EVENTS) {
@@ -63,7 +71,7 @@ abstract class Tie {
     } else if (isRepeatedAfterMove(cell)) {
       return Origin.START;
     } else if (formerRound != null) {
-      formerRound.poll = null; // only one timer can be the next round
+      formerRound.endPoll(); // only one timer can be the next round
       return Origin.START;
     }
     return Origin.MESSAGE;
@@ -107,6 +115,10 @@ abstract class Tie {
 
   final void onMovedHere() {
     origin = Origin.MOVE;
+    endPoll();
+  }
+
+  final void endPoll() {
     poll = null;
   }
 
@@ -130,18 +142,8 @@ abstract class Tie {
     return true;
   }
 
-  /// Whether this tie can still give a message to the receive that is waiting.
-  boolean canAnswer() {
-    return true;
-  }
-
   /// Whether a shutdown waits for this tie, if it waits for these messages.
   boolean isAwaited(Predicate<Envelope> messages) {
     return true;
-  }
-
-  /// {@return what is equal for two ties if one can take the place of the other after a rejection}
-  Object likeness() {
-    return this;
   }
 }

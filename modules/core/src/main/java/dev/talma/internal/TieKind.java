@@ -1,66 +1,39 @@
 package dev.talma.internal;
 
 import java.util.List;
+import java.util.Locale;
 
 /// The table of ties: what a move, a restart, a rejection, an idle timeout and a shutdown do with each
 /// kind of [Tie]. A cell describes a tie that a message has set up. [Tie] has the rule for other origins.
 ///
 /// A rejection reports the first row that it loses. A run ends its ties from the last row to the first,
 /// so a caller learns of the end last.
-
 enum TieKind {
-  DEFERRED_REPLY(
-      "a deferred reply", Move.FAILS, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.ENDS),
+  DEFERRED_REPLY(Move.FAILS, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.ENDS),
   /// The deferred requests through which the readers of a stream notice its end. They subscribe again.
-  READERS(
-      "the readers of its stream",
-      Move.IGNORED,
-      Restart.ENDS,
-      Rejection.LOST,
-      Idle.AWAKE,
-      Close.ENDS),
-  ASYNC_WORK(
-      "the work of a ctx.async", Move.WAITS, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.TASK),
-  CHILD("a child", Move.REPORTED, Restart.ENDS, Rejection.LOST, Idle.AWAKE_FOR_NOW, Close.ENDS),
-  MONITOR("a monitor", Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE, Close.ENDS),
-  TIMER(
-      "a timer without a key",
-      Move.REFUSED,
-      Restart.ENDS,
-      Rejection.RESTORED,
-      Idle.AWAKE,
-      Close.ENDS),
+  READERS(Move.IGNORED, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.ENDS),
+  ASYNC_WORK(Move.WAITS, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.TASK),
+  CHILD(Move.REPORTED, Restart.ENDS, Rejection.LOST, Idle.AWAKE_FOR_NOW, Close.ENDS),
+  MONITOR(Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE, Close.ENDS),
+  TIMER(Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE, Close.ENDS),
   /// To events or to a stream, or one that a library has made.
-  SUBSCRIPTION(
-      "a subscription", Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.PINNED, Close.ENDS),
+  SUBSCRIPTION(Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.PINNED, Close.ENDS),
   /// The child through which the actor has subscribed to a topic.
   TOPIC_SUBSCRIPTION(
-      "a subscription",
-      Move.REFUSED,
-      Restart.ENDS,
-      Rejection.RESTORED,
-      Idle.AWAKE_FOR_NOW,
-      Close.ENDS),
-  ADAPTER("an adapter", Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE, Close.ENDS),
+      Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE_FOR_NOW, Close.ENDS),
+  ADAPTER(Move.REFUSED, Restart.ENDS, Rejection.RESTORED, Idle.AWAKE, Close.ENDS),
   /// By `ctx.ask` or `ctx.askAll`.
-  ASK(
-      "the outcome of a ctx.ask",
-      Move.WAITS,
-      Restart.ENDS,
-      Rejection.LOST,
-      Idle.AWAKE,
-      Close.WAITS),
-  KEYED_TIMER(
-      "a timer with a key", Move.MOVES, Restart.ENDS, Rejection.KEPT, Idle.AWAKE, Close.ENDS),
-  LINK("a link", Move.REFUSED, Restart.KEPT, Rejection.KEPT, Idle.AWAKE_FOR_NOW, Close.ENDS),
-  FUTURE("an askAsync", Move.IGNORED, Restart.KEPT, Rejection.KEPT, Idle.AWAKE_FOR_NOW, Close.ENDS),
-  LOCK("a lock", Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.PINNED, Close.ENDS),
+  ASK(Move.WAITS, Restart.ENDS, Rejection.LOST, Idle.AWAKE, Close.WAITS),
+  KEYED_TIMER(Move.MOVES, Restart.ENDS, Rejection.KEPT, Idle.AWAKE, Close.ENDS),
+  LINK(Move.REFUSED, Restart.KEPT, Rejection.KEPT, Idle.AWAKE_FOR_NOW, Close.ENDS),
+  /// The asks by `askAsync`, of an actor that can end when it is idle.
+  FUTURE(Move.IGNORED, Restart.KEPT, Rejection.KEPT, Idle.AWAKE_FOR_NOW, Close.ENDS),
+  LOCK(Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.PINNED, Close.ENDS),
   /// See [dev.talma.plumbing.BehaviourContext#ofRun].
-  LIBRARY_OBJECT("an object", Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.PINNED, Close.ENDS),
+  LIBRARY_OBJECT(Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.PINNED, Close.ENDS),
   /// A child that Talma has started for another tie, such as the worker of a `ctx.async`.
-  HELPER("a helper", Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.AWAKE_FOR_NOW, Close.ENDS);
+  HELPER(Move.ENDS, Restart.ENDS, Rejection.ENDS, Idle.AWAKE_FOR_NOW, Close.ENDS);
 
-  /// What a move does. With the first six, the successor starts at once, and not at its first message.
   enum Move {
     /// The successor gets the tie. Only a timer has a form that can be sent.
     MOVES,
@@ -75,8 +48,9 @@ enum TieKind {
     ENDS,
     /// The initialization code of the successor sets the tie up again. No row has this value.
     SET_UP_AGAIN,
-    /// A caller gets a failure. The tie is reported if it outlasts all work for which a move waits.
+    /// A caller gets a failure, so nothing is set up again. The tie is reported if it outlasts all work for which a move waits.
     FAILS,
+    /// The tie does not even make the successor start before its first message, as all above but [#FAILS] do.
     IGNORED
   }
 
@@ -121,17 +95,13 @@ enum TieKind {
 
   static final List<TieKind> ALL = List.of(values());
 
-  /// How an error names the tie.
-  final String what;
-
   final Move move;
   final Restart restart;
   final Rejection rejection;
   final Idle idle;
   final Close close;
 
-  TieKind(String what, Move move, Restart restart, Rejection rejection, Idle idle, Close close) {
-    this.what = what;
+  TieKind(Move move, Restart restart, Rejection rejection, Idle idle, Close close) {
     this.move = move;
     this.restart = restart;
     this.rejection = rejection;
@@ -139,9 +109,22 @@ enum TieKind {
     this.close = close;
   }
 
+  /// {@return how an error names such a tie}
+  String what() {
+    return switch (this) {
+      case READERS -> "the readers of its stream";
+      case ASYNC_WORK -> "the work of a ctx.async";
+      case TIMER -> "a timer without a key";
+      case TOPIC_SUBSCRIPTION -> SUBSCRIPTION.what();
+      case ADAPTER -> "an adapter";
+      case ASK -> "the outcome of a ctx.ask";
+      default -> "a " + name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    };
+  }
+
   /// {@return the tie that a move would lose, and what the program can do about that}
   String lossWithRemedy() {
-    return what
+    return what()
         + switch (this) {
           case DEFERRED_REPLY ->
               ". Its ask fails at a move. A move waits for ctx.ask, ctx.askAll and ctx.async, so reply when their result comes. Otherwise let the caller repeat the request, or put the request on hold with a Stash";

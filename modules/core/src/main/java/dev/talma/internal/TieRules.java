@@ -97,14 +97,17 @@ final class TieRules {
 
   /// Whether a tie may send the actor a message, but perhaps never does.
   static boolean mayAnswer(ActorCell<?> cell) {
-    return has(cell, kind -> canSend(kind) && kind.move != Move.WAITS, Tie::canAnswer);
+    return has(
+        cell,
+        kind -> canSend(kind) && kind.move != Move.WAITS && kind != TieKind.LINK,
+        it -> !(it instanceof Timer timer) || timer.canAnswer());
   }
 
   // --- rejections
 
   /// Remembers what the initialization code of a durable actor has set up, because it will do so again.
   static void onStarted(ActorRuntime<?> cell, List<Timer> cancelledEarlier) {
-    if (cell.hasChildren() || Ties.ifAny(cell) != null || !cancelledEarlier.isEmpty()) {
+    if (cell.hasChildren() || Ties.ifAny(cell) != null) {
       Ties.of(cell).cancelledEarlier = cancelledEarlier;
       Ties.of(cell).ofStart =
           TieKind.ALL.stream()
@@ -117,8 +120,11 @@ final class TieRules {
   /// {@return the timers without a key that the initialization code has set, and a message has cancelled}
   static List<Timer> cancelledAfterStart(ActorCell<?> cell) {
     Ties ties = Ties.ifAny(cell);
-    List<Timer> cancelled = new ArrayList<>(ties == null ? List.of() : ties.cancelledEarlier);
-    for (Tie tie : ofStart(cell)) {
+    if (ties == null) {
+      return List.of();
+    }
+    List<Timer> cancelled = new ArrayList<>(ties.cancelledEarlier);
+    for (Tie tie : ties.ofStart) {
       if (tie instanceof Timer timer && timer.isCancelled()) {
         cancelled.add(timer);
       }
@@ -128,7 +134,9 @@ final class TieRules {
 
   /// {@return a kind of which a message has set up a tie that the next run would lack}
   static Optional<TieKind> lostByRejection(ActorCell<?> cell) {
-    Set<Object> again = ofStart(cell).stream().map(TieRules::idOf).collect(Collectors.toSet());
+    Ties ties = Ties.ifAny(cell);
+    List<Tie> ofStart = ties == null ? List.of() : ties.ofStart;
+    Set<Object> again = ofStart.stream().map(TieRules::idOf).collect(Collectors.toSet());
     Predicate<Tie> isLost =
         it -> it.atRejection() != Rejection.ENDS && it.isMissed() && !again.contains(idOf(it));
     return TieKind.ALL.stream()
@@ -137,13 +145,8 @@ final class TieRules {
         .findFirst();
   }
 
-  private static List<Tie> ofStart(ActorCell<?> cell) {
-    Ties ties = Ties.ifAny(cell);
-    return ties == null ? List.of() : ties.ofStart;
-  }
-
   private static Object idOf(Tie tie) {
-    return List.of(tie.kind, tie.likeness());
+    return List.of(tie.kind, tie.subject);
   }
 
   private static boolean canBeLost(TieKind kind, boolean hasRestoreHook) {
@@ -167,11 +170,8 @@ final class TieRules {
 
   /// Whether a shutdown that waits for these messages has to wait for a tie of an actor.
   static boolean delayClose(ActorCell<?> cell, Predicate<Envelope> messages) {
-    return Ties.ifAny(cell) != null
-        && has(
-            cell,
-            kind -> kind.close == Close.WAITS,
-            it -> it.atClose() == Close.WAITS && it.isAwaited(messages));
+    Predicate<Tie> isAwaited = it -> it.atClose() == Close.WAITS && it.isAwaited(messages);
+    return has(cell, kind -> kind.close == Close.WAITS, isAwaited);
   }
 
   /// {@return what a shutdown does with the worker of a `ctx.async`} For other actors, that is [Close#TASK].

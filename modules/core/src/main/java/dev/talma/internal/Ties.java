@@ -36,12 +36,10 @@ public final class Ties {
 
   static Ties of(ActorCell<?> cell) {
     ActorResources has = cell.resources();
-    Ties ties = has.ties;
-    if (ties == null) {
-      ties = new Ties();
-      has.ties = ties;
+    if (has.ties == null) {
+      has.ties = new Ties();
     }
-    return ties;
+    return has.ties;
   }
 
   static @Nullable Ties ifAny(ActorCell<?> cell) {
@@ -58,7 +56,7 @@ public final class Ties {
     HandoffRestoreCheck.check(cell, kind);
     TieRules.onCreated(cell, kind);
     Tie tie =
-        new Tie(cell, kind, null) {
+        new Tie(cell, kind, null, null) {
           @Override
           void end(AskFailure failure) {
             atEndOfRun.run();
@@ -97,21 +95,13 @@ public final class Ties {
   /// {@return the object that a library keeps for this run, created at the first call}
   @SuppressWarnings("unchecked") // the library uses the key for one type only
   static <T> T libraryObject(ActorCell<?> cell, Object key, Supplier<? extends T> factory) {
-    if (get(cell, TieKind.LIBRARY_OBJECT, key) instanceof LibraryObject there) {
-      return (T) there.value;
+    Tie tie = get(cell, TieKind.LIBRARY_OBJECT, key);
+    if (tie == null) {
+      Object made = Objects.requireNonNull(factory.get(), "the object of the run");
+      tie = new Tie(TieKind.LIBRARY_OBJECT, made);
+      of(cell).put(key, tie);
     }
-    T made = Objects.requireNonNull(factory.get(), "the object of the run");
-    of(cell).put(key, new LibraryObject(made));
-    return made;
-  }
-
-  private static final class LibraryObject extends Tie {
-    final Object value;
-
-    LibraryObject(Object value) {
-      super(TieKind.LIBRARY_OBJECT);
-      this.value = value;
-    }
+    return (T) tie.subject;
   }
 
   /// @param key by which the tie is found; usually the tie itself
@@ -125,8 +115,7 @@ public final class Ties {
   }
 
   private synchronized @Nullable Tie get(TieKind kind, Object key) {
-    Map<Object, Tie> all = byKind.get(kind);
-    return all == null ? null : all.get(key);
+    return byKind.getOrDefault(kind, Map.of()).get(key);
   }
 
   static void remove(ActorCell<?> cell, Tie tie) {
@@ -151,12 +140,12 @@ public final class Ties {
   /// Whether an actor has such a tie. The test runs under a lock, so it must take none.
   static boolean has(ActorCell<?> cell, TieKind kind, Predicate<Tie> test) {
     if (kind == TieKind.LINK) {
-      return cell.relations().hasLink(other -> test.test(new Link(cell, other)));
+      return cell.relations().hasLink(other -> test.test(link(cell, other)));
     } else if (kind == TieKind.CHILD
         || kind == TieKind.TOPIC_SUBSCRIPTION
         || kind == TieKind.HELPER) {
       return cell.hasChildren()
-          && cell.children().has(it -> kindOf(it) == kind && test.test(new Child(kind, it.id)));
+          && cell.children().has(it -> kindOf(it) == kind && test.test(new Tie(kind, it.id)));
     }
     Ties ties = ifAny(cell);
     return ties != null && ties.has(kind, test);
@@ -174,7 +163,7 @@ public final class Ties {
     return all;
   }
 
-  /// Ends the recorded ties of some kinds. The [ChildStopper] ends the children.
+  /// Ends the recorded ties of some kinds, because the run is ending. The [ChildStopper] ends the children.
   void end(Predicate<TieKind> kinds, AskFailure failure) {
     for (TieKind kind : TieKind.ALL.reversed()) {
       if (kinds.test(kind)) {
@@ -187,15 +176,8 @@ public final class Ties {
     }
   }
 
-  void forgetRun() {
-    ofMessage.clear();
-    ofStart = List.of();
-    cancelledEarlier = List.of();
-  }
-
   private synchronized Map<Object, Tie> recorded(TieKind kind) {
-    Map<Object, Tie> all = byKind.get(kind);
-    return all == null ? Map.of() : new LinkedHashMap<>(all);
+    return byKind.containsKey(kind) ? new LinkedHashMap<>(byKind.get(kind)) : Map.of();
   }
 
   // --- children and links
@@ -207,43 +189,19 @@ public final class Ties {
     return isOfTalma(child) || child instanceof Adapter ? TieKind.HELPER : TieKind.CHILD;
   }
 
+  /// An ended child leaves its owner before it notifies its links, so a link to a child is open, too.
+  private static Tie link(ActorCell<?> cell, AbstractActorRef<?> other) {
+    return new Tie(TieKind.LINK, other) {
+      @Override
+      boolean isOpen() {
+        return cell.owns(other) || cell.resources().trapsExits;
+      }
+    };
+  }
+
   /// Whether an actor belongs to a stream, a topic or a `ctx.async`.
   static boolean isOfTalma(ActorCell<?> actor) {
     ActorRole role = actor.blueprint.role();
     return role.isStreamStage() || role == ActorRole.ASYNC_WORKER;
-  }
-
-  private static final class Child extends Tie {
-    private final long id;
-
-    Child(TieKind kind, long id) {
-      super(kind);
-      this.id = id;
-    }
-
-    @Override
-    Object likeness() {
-      return id;
-    }
-  }
-
-  private static final class Link extends Tie {
-    private final boolean reportsEnd;
-
-    Link(ActorCell<?> cell, AbstractActorRef<?> other) {
-      super(TieKind.LINK);
-      this.reportsEnd = cell.owns(other) || cell.resources().trapsExits;
-    }
-
-    /// An ended child leaves its owner before it notifies its links: see [LifecycleTermination].
-    @Override
-    boolean isOpen() {
-      return reportsEnd;
-    }
-
-    @Override
-    boolean canAnswer() {
-      return false;
-    }
   }
 }
