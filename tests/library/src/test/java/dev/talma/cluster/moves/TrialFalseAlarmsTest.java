@@ -62,6 +62,26 @@ class TrialFalseAlarmsTest {
 
   @Test
   @Tag("C-65")
+  void adapterIsNoChildThatAMessageHasLeftBehind() {
+    Actor<Read> reader =
+        (mailbox, ctx) -> {
+          var _ = ctx.adapt(String.class, _ -> new Read());
+          for (Read request : mailbox) {
+            ctx.scope().close();
+            ctx.reply(request, "21");
+          }
+        };
+    var type = ActorType.of("reader", Read.class, () -> reader).withConstantInitialState();
+    try (var system = TestSystem.create("t")) {
+      for (int i = 0; i < 3; i++) {
+        assertEquals("21", system.actor(TestActors.moving(type), "r").ask(new Read()));
+        system.settle();
+      }
+    }
+  }
+
+  @Test
+  @Tag("C-65")
   void shutdownCompletesTheMoveThatHasBegunAndBeginsNoOther() throws Exception {
     Gate restoring = Gate.closed("the start after the move");
     List<String> events = new CopyOnWriteArrayList<>();
