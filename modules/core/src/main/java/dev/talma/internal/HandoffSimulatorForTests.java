@@ -151,7 +151,7 @@ final class HandoffSimulatorForTests {
     Object state = has.stateToLeave();
     List<SystemMessage> timers = HandoffTimeouts.withTimers(cell, has);
     trialOf(cell).movedAt = cell.system.time().nanoTime();
-    has.endRun(new AskFailure.Stopped(cell, REASON), /* hasRejected= */ false);
+    has.endRun(kind -> kind != TieKind.FUTURE, new AskFailure.Stopped(cell, REASON));
     has.begin(null);
     cell.commitHooks().prepareRestart();
     cell.commitHooks().reloadState();

@@ -192,11 +192,7 @@ final class LifecycleTermination {
           if (move != null) {
             move.collectSystemMessages(cell, had);
           }
-          var failure = new AskFailure.Stopped(cell, reason);
-          had.endRun(failure, /* hasRejected= */ false);
-          if (had.ties != null) { // those that a restart keeps
-            had.ties.end(_ -> true, failure);
-          }
+          had.endRun(_ -> true, new AskFailure.Stopped(cell, reason));
           if (had.passivation != null) {
             had.passivation.cancel();
           }

@@ -65,7 +65,7 @@ public class MessageFromRuntime extends MarkableEnvelope {
     }
 
     OfRun causedBy(@Nullable Tie tie) {
-      cause = tie;
+      cause = tie != null && tie.isOfPoll() ? tie : null;
       return this;
     }
 

@@ -49,6 +49,7 @@ class Tie {
     this(kind, subject);
     Envelope message = kind == TieKind.ASK ? cell.current : cell.latest();
     Tie cause = message instanceof MessageFromRuntime made ? made.cause : null;
+    // A poll keeps its class: a timer continues a timer, and an ask an ask.
     Object polled = cause != null && cause.getClass() == getClass() ? cause.poll : null;
     origin = originOf(cell, kind, polled != null && polled.equals(job) ? cause : null);
     if (origin == Origin.START || origin == Origin.FIRST_EVENTS) {
@@ -68,7 +69,7 @@ class Tie {
       return formerRound == null ? Origin.MESSAGE : Origin.START;
     } else if (kind == TieKind.ASYNC_WORK) {
       return formerRound == null ? originOfWork(cell) : formerRound.origin;
-    } else if (isRepeatedAfterMove(cell)) {
+    } else if (cell.isInitializing() || isRepeatedAfterMove(cell)) {
       return Origin.START;
     } else if (formerRound != null) {
       formerRound.endPoll(); // only one timer can be the next round
@@ -99,8 +100,9 @@ class Tie {
     return origin == Origin.START ? TieKind.Move.SET_UP_AGAIN : kind.move;
   }
 
+  /// Other ties than work need a match among those of the start: a poll may have begun with a keyed timer.
   final TieKind.Rejection atRejection() {
-    return isOfNoMessage() ? TieKind.Rejection.ENDS : kind.rejection;
+    return kind == TieKind.ASYNC_WORK && isOfNoMessage() ? TieKind.Rejection.ENDS : kind.rejection;
   }
 
   final TieKind.Close atClose() {
@@ -116,6 +118,11 @@ class Tie {
   final void onMovedHere() {
     origin = Origin.MOVE;
     endPoll();
+  }
+
+  /// Whether a new tie may continue this one. Otherwise its message need not keep it in memory.
+  final boolean isOfPoll() {
+    return poll != null;
   }
 
   final void endPoll() {

@@ -116,9 +116,10 @@ enum TieKind {
       case ASYNC_WORK -> "the work of a ctx.async";
       case TIMER -> "a timer without a key";
       case TOPIC_SUBSCRIPTION -> SUBSCRIPTION.what();
-      case ADAPTER -> "an adapter";
       case ASK -> "the outcome of a ctx.ask";
-      default -> "a " + name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      default ->
+          (name().matches("[AEIOU].*") ? "an " : "a ")
+              + name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }
 

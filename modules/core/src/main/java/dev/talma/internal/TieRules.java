@@ -106,37 +106,31 @@ final class TieRules {
   // --- rejections
 
   /// Remembers what the initialization code of a durable actor has set up, because it will do so again.
-  static void onStarted(ActorRuntime<?> cell, List<Timer> cancelledEarlier) {
+  static void onStarted(ActorRuntime<?> cell, List<Timer> stillCancelled) {
     if (cell.hasChildren() || Ties.ifAny(cell) != null) {
-      Ties.of(cell).cancelledEarlier = cancelledEarlier;
+      List<Timer> timers = Ties.all(cell, TieKind.TIMER, Timer.class);
+      timers.addAll(stillCancelled);
+      Ties.of(cell).timersOfStart = List.copyOf(timers);
       Ties.of(cell).ofStart =
           TieKind.ALL.stream()
               .filter(kind -> canBeLost(kind, false))
-              .flatMap(kind -> Ties.all(cell, kind, Tie.class).stream())
-              .toList();
+              .flatMap(kind -> Ties.all(cell, kind, Tie.class).stream().map(TieRules::idOf))
+              .collect(Collectors.toUnmodifiableSet());
     }
   }
 
   /// {@return the timers without a key that the initialization code has set, and a message has cancelled}
   static List<Timer> cancelledAfterStart(ActorCell<?> cell) {
     Ties ties = Ties.ifAny(cell);
-    if (ties == null) {
-      return List.of();
-    }
-    List<Timer> cancelled = new ArrayList<>(ties.cancelledEarlier);
-    for (Tie tie : ties.ofStart) {
-      if (tie instanceof Timer timer && timer.isCancelled()) {
-        cancelled.add(timer);
-      }
-    }
-    return cancelled;
+    return ties == null
+        ? List.of()
+        : ties.timersOfStart.stream().filter(Timer::isCancelled).toList();
   }
 
   /// {@return a kind of which a message has set up a tie that the next run would lack}
   static Optional<TieKind> lostByRejection(ActorCell<?> cell) {
     Ties ties = Ties.ifAny(cell);
-    List<Tie> ofStart = ties == null ? List.of() : ties.ofStart;
-    Set<Object> again = ofStart.stream().map(TieRules::idOf).collect(Collectors.toSet());
+    Set<Object> again = ties == null ? Set.of() : ties.ofStart;
     Predicate<Tie> isLost =
         it -> it.atRejection() != Rejection.ENDS && it.isMissed() && !again.contains(idOf(it));
     return TieKind.ALL.stream()

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class Ties {
   /// Each kind has its ties in the order of their creation, by their keys. No inner map is empty.
   @GuardedBy("this")
-  private final Map<TieKind, Map<Object, Tie>> byKind = new EnumMap<>(TieKind.class);
+  private final Map<TieKind, SequencedMap<Object, Tie>> byKind = new EnumMap<>(TieKind.class);
 
   /// The kinds that the current message has set up: see [TieRules#onCreated]. Only the actor.
   final Set<TieKind> ofMessage = EnumSet.noneOf(TieKind.class);
 
-  /// The ties that the actor had at the end of its initialization code: see [TieRules#onStarted].
-  List<Tie> ofStart = List.of();
+  /// The kinds and subjects of the ties at the end of the initialization code: see [TieRules#onStarted].
+  Set<Object> ofStart = Set.of();
 
-  /// The timers of that code that a message of an earlier run has cancelled, before a rejection.
-  List<Timer> cancelledEarlier = List.of();
+  /// The timers without a key among these, and those that have stayed cancelled after a rejection.
+  List<Timer> timersOfStart = List.of();
 
   static Ties of(ActorCell<?> cell) {
     ActorResources has = cell.resources();
@@ -115,7 +116,7 @@ public final class Ties {
   }
 
   private synchronized @Nullable Tie get(TieKind kind, Object key) {
-    return byKind.getOrDefault(kind, Map.of()).get(key);
+    return byKind.containsKey(kind) ? byKind.get(kind).get(key) : null;
   }
 
   static void remove(ActorCell<?> cell, Tie tie) {
@@ -159,25 +160,31 @@ public final class Ties {
   /// {@return the ties of one kind, which all have this class}
   static <T extends Tie> List<T> all(ActorCell<?> cell, TieKind kind, Class<T> type) {
     List<T> all = new ArrayList<>();
-    boolean _ = has(cell, kind, it -> !all.add(type.cast(it)));
+    boolean _ = has(cell, kind, it -> !all.add(type.cast(it))); // never matches, so it visits all
     return all;
   }
 
-  /// Ends the recorded ties of some kinds, because the run is ending. The [ChildStopper] ends the children.
+  /// Ends the recorded ties of some kinds, even if one of them throws. The [ChildStopper] ends the children.
   void end(Predicate<TieKind> kinds, AskFailure failure) {
+    RuntimeException thrown = null;
     for (TieKind kind : TieKind.ALL.reversed()) {
-      if (kinds.test(kind)) {
-        recorded(kind)
-            .forEach((key, tie) -> {
-              tie.end(failure);
-              Tie _ = remove(kind, key);
-            });
+      for (var next = kinds.test(kind) ? first(kind) : null; next != null; next = first(kind)) {
+        try {
+          next.getValue().end(failure);
+        } catch (RuntimeException e) {
+          thrown = e;
+        }
+        Tie _ = remove(kind, next.getKey());
       }
+    }
+    if (thrown != null) {
+      throw thrown;
     }
   }
 
-  private synchronized Map<Object, Tie> recorded(TieKind kind) {
-    return byKind.containsKey(kind) ? new LinkedHashMap<>(byKind.get(kind)) : Map.of();
+  private synchronized Map.@Nullable Entry<Object, Tie> first(TieKind kind) {
+    SequencedMap<Object, Tie> all = byKind.get(kind);
+    return all == null ? null : all.firstEntry();
   }
 
   // --- children and links

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Cancellable;
 import dev.talma.Request;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +71,26 @@ class TieKindTest {
         .filter(line -> !line.startsWith("|---"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
         .toList();
+  }
+
+  @Test
+  void eachTieEndsOnceAlthoughAnotherOneThrowsOrCancelsIt() {
+    var cancels = new AtomicInteger();
+    try (var system = ActorSystem.create("ties")) {
+      Actor<String> subscriber =
+          (_, _) -> {
+            var inner = new AtomicReference<Cancellable>();
+            var _ = Cancellable.endingWithRun(() -> inner.get().cancel());
+            inner.set(Cancellable.endingWithRun(cancels::incrementAndGet));
+            var _ =
+                Cancellable.endingWithRun(() -> {
+                  throw new IllegalStateException("the connection is closed");
+                });
+            var _ = Cancellable.endingWithRun(() -> cancels.addAndGet(10));
+          };
+      var _ = system.spawn(subscriber).onExit().toCompletableFuture().join();
+    }
+    assertEquals(11, cancels.get());
   }
 
   private record Inspect(boolean setsTimer) implements Request<Inspect, Optional<Ties>> {}
