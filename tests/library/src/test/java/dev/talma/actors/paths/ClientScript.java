@@ -2,6 +2,7 @@ package dev.talma.actors.paths;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
+import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,19 @@ final class ClientScript {
 
   ClientScript askOnce(String id, String word) {
     return see(cell -> cell.actor().askOnce(id, Word.ask(word)));
+  }
+
+  ClientScript startWorkflow() {
+    hasAsks = true;
+    return act(cell -> cell.workflow().start(cell.id));
+  }
+
+  /// Observes the result of the workflow, or its phase if it has none.
+  ClientScript seeWorkflow() {
+    return see(cell -> {
+      Phase phase = cell.workflow().status().phase();
+      return phase == Phase.DONE ? cell.workflow().result(PathSystems.PATIENCE) : phase;
+    });
   }
 
   /// Asks, and also observes whether the actor that got the request ends within this step.

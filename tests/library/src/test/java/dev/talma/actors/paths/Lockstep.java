@@ -15,6 +15,9 @@ final class Lockstep {
   /// The period of the store's search for due reminders.
   private static final Duration TICK = Duration.ofSeconds(5);
 
+  /// The cells that share their systems.
+  private record Group(ActorPlace.Topology topology, boolean endsWithShutdown) {}
+
   private final PathSystems systems;
   private final List<PathCell> unfinished;
 
@@ -31,23 +34,38 @@ final class Lockstep {
   /// @throws AssertionError if a client or an actor hangs; the message names the cells
   static void run(List<PathCell> cells, Supplier<CallRecorder.Calls> newCalls) {
     cells.stream()
-        .collect(Collectors.groupingBy(cell -> cell.path.place().topology))
-        .forEach((topology, some) -> {
-          try (var systems = new PathSystems(topology, some, newCalls)) {
-            new Lockstep(systems, some).runAll();
+        .collect(
+            Collectors.groupingBy(
+                cell -> new Group(cell.path.place().topology, cell.pathCase.endsWithShutdown)))
+        .forEach((group, some) -> {
+          try (var systems = new PathSystems(group.topology, some, newCalls)) {
+            new Lockstep(systems, some).runAll(group);
           }
         });
   }
 
-  private void runAll() {
+  private void runAll(Group group) {
     try {
       systems.start();
+      if (group.endsWithShutdown) {
+        runUntilShutdown();
+      }
       while (!unfinished.isEmpty()) {
         runRound();
       }
     } catch (RuntimeException | AssertionError e) {
       throw hang(e);
     }
+  }
+
+  private void runUntilShutdown() {
+    while (unfinished.stream().anyMatch(PathCell::hasNextStep)) {
+      runSteps(unfinished.stream().filter(PathCell::hasNextStep).toList());
+    }
+    Object outcome = systems.shutDown();
+    unfinished.forEach(cell -> cell.observe(outcome));
+    unfinished.forEach(PathCell::finish);
+    unfinished.clear();
   }
 
   /// A minute passes only when all clients wait for it.

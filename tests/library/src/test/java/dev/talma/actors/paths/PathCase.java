@@ -2,12 +2,14 @@ package dev.talma.actors.paths;
 
 import dev.talma.Supervision;
 import dev.talma.durable.Rows;
+import dev.talma.workflow.Workflow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -53,9 +55,11 @@ final class PathCase {
   final ClientScript client = new ClientScript();
   Code start = _ -> {};
   Code cleanUp = _ -> {};
+  BiFunction<Workflow, PathCell, Bag> workflow = (_, _) -> Bag.of();
   Supervision supervision = Supervision.resume();
   boolean hasStoredData;
   boolean alwaysRuns;
+  boolean endsWithShutdown;
   Predicate<ExecutionPath> mayRefuse = _ -> false;
   boolean mayBeReported;
   String observation = "";
@@ -77,7 +81,9 @@ final class PathCase {
             WatchCases.all(),
             StartCases.all(),
             StopCases.all(),
-            EffectCases.all())
+            EffectCases.all(),
+            WorkflowCases.all(),
+            SystemCases.all())
         .flatMap(List::stream)
         .toList();
   }
@@ -101,6 +107,19 @@ final class PathCase {
   PathCase cleanUp(Code code) {
     cleanUp = code;
     return only(path -> !path.is(ActorStyle.STATEFUL));
+  }
+
+  /// Sets the function of the workflow that [ClientScript#startWorkflow] starts.
+  PathCase workflow(BiFunction<Workflow, PathCell, Bag> function) {
+    workflow = function;
+    return only(path -> path.is(ExecutionPath.Caller.WORKFLOW));
+  }
+
+  /// After the last step, the system or the node of the actor shuts down, and the client sees "closed" or
+  /// the exception. The actors need not come to rest, so each step has to wait for its own effect.
+  PathCase thenShutDown() {
+    endsWithShutdown = true;
+    return this;
   }
 
   PathCase supervised(Supervision value) {

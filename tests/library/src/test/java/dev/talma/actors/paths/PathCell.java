@@ -6,7 +6,9 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Stash;
+import dev.talma.durable.Store;
 import dev.talma.plumbing.SneakyThrow;
+import dev.talma.workflow.WorkflowHandle;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -165,6 +167,14 @@ final class PathCell {
       case WORKFLOW ->
           systems.workflows.ask(system(), nameOf("step-" + step), type(), nameOf(actor), request);
     };
+  }
+
+  WorkflowHandle<String, Bag> workflow() {
+    return systems.workflowsOfCases.on(system(), id);
+  }
+
+  void startAndCloseAnotherSystem(Store store) {
+    systems.startAndCloseAnother(store, type());
   }
 
   /// {@return a value of this path's kind}

@@ -3,8 +3,10 @@ package dev.talma.actors.paths;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
+import dev.talma.durable.Store;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.SystemEvent;
 import dev.talma.store.MemoryStore;
@@ -13,12 +15,15 @@ import dev.talma.testkit.TestClusters;
 import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The systems that the cells of one topology share, on one store and one virtual clock.
@@ -31,10 +36,22 @@ final class PathSystems implements AutoCloseable {
 
   private static final Duration IDLE_TIMEOUT = Duration.ofMillis(40);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(45);
+
+  /// In real time. A node that leaves waits for endless work during four fifths of this timeout.
+  private static final Duration SHORT_LEAVE = Duration.ofSeconds(1);
+
   private static final String HOST = "host";
 
   final PeerTypes peers = new PeerTypes(this::cellOf);
   final WorkflowCaller workflows = new WorkflowCaller();
+  final WorkflowType<String, Bag> workflowsOfCases =
+      WorkflowType.resilient(
+              "case",
+              String.class,
+              Bag.class,
+              (id, flow) -> cellOf(id).pathCase.workflow.apply(flow, cellOf(id)))
+          .withMessages(Word.Tell.class)
+          .withRole(HOST);
   final Supplier<CallRecorder.Calls> newCalls;
 
   private final ActorPlace.Topology topology;
@@ -51,6 +68,7 @@ final class PathSystems implements AutoCloseable {
     this.topology = topology;
     this.newCalls = newCalls;
     registered.add(workflows.type.actors());
+    registered.add(workflowsOfCases.actors());
     for (PathCell cell : all) {
       cells.put(cell.id, cell);
       cell.runOn(this);
@@ -104,7 +122,8 @@ final class PathSystems implements AutoCloseable {
   }
 
   private void addHost() {
-    cluster.add(node -> node.withRoles(HOST));
+    boolean isCutShort = cells.values().stream().anyMatch(it -> it.pathCase.endsWithShutdown);
+    cluster.add(node -> (isCutShort ? node.withLeaveTimeout(SHORT_LEAVE) : node).withRoles(HOST));
   }
 
   // --- types
@@ -192,6 +211,40 @@ final class PathSystems implements AutoCloseable {
       cluster.leave(cluster.node(1));
     }
     settle();
+  }
+
+  /// Shuts down the system or the node of the actors. {@return "closed", or the exception}
+  Object shutDown() {
+    try {
+      if (cluster == null) {
+        systemBehindTestSystem().close();
+      } else {
+        if (topology == ActorPlace.Topology.DEPLOYS) {
+          addHost();
+        }
+        cluster.leave(cluster.node(1));
+      }
+      return "closed";
+    } catch (UnfinishedWorkException e) {
+      return e;
+    }
+  }
+
+  /// The `close()` of a `TestSystem` only logs a loss.
+  private ActorSystem systemBehindTestSystem() {
+    var system = new CompletableFuture<ActorSystem>();
+    local.<Word>spawn((_, ctx) -> system.complete(ctx.system()));
+    return system.join();
+  }
+
+  /// Starts a system or a cluster with one type, as the topology says, and closes it.
+  void startAndCloseAnother(Store ownStore, ActorType<?> type) {
+    UnaryOperator<SystemSettings> settings = system -> system.withStore(ownStore).withTypes(type);
+    if (topology.isCluster()) {
+      DevelopmentCluster.start(1, node -> node.withRoles(HOST).withSystem(settings)).close();
+    } else {
+      ActorSystem.create("another", settings).close();
+    }
   }
 
   /// Waits until the cells know of all failed trials so far.

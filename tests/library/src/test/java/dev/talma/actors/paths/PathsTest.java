@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,7 +61,26 @@ class PathsTest {
     check(MOVED_DURABLE);
   }
 
+  @Test
+  void eachShutdownAgreesInOneSystem() {
+    checkShutdowns(SPAWNED, NAMED, TRIAL, DURABLE, PASSIVATED);
+  }
+
+  @Test
+  @Tag("gate")
+  void eachShutdownAgreesOnANode() {
+    checkShutdowns(REMOTE, REMOTE_DURABLE, MOVED, MOVED_DURABLE);
+  }
+
+  private static void checkShutdowns(ActorPlace... places) {
+    check(pathCase -> pathCase.endsWithShutdown, places);
+  }
+
   private static void check(ActorPlace... places) {
+    check(pathCase -> !pathCase.endsWithShutdown, places);
+  }
+
+  private static void check(Predicate<PathCase> cases, ActorPlace... places) {
     String[] chosen = (System.getProperty(PROPERTY, "") + ":").split(":", -1);
     List<PathCell> selected =
         PathCase.all().stream()
@@ -71,7 +91,10 @@ class PathsTest {
                     .map(path -> new PathCell(pathCase, path, Set.of())))
             .toList();
     assertFalse(selected.isEmpty(), PROPERTY + " selects no cell");
-    List<PathCell> cells = selected.stream().filter(cell -> cell.path.is(places)).toList();
+    List<PathCell> cells =
+        selected.stream()
+            .filter(cell -> cases.test(cell.pathCase) && cell.path.is(places))
+            .toList();
     var verdicts = new PathVerdicts(cells);
     String summary = cells.size() + " cells at " + List.of(places) + ": " + verdicts.counts();
     System.out.println(summary);
