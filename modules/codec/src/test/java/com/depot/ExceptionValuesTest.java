@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.talma.codec.Converters;
 import dev.talma.codec.RemoteCause;
@@ -37,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /// Which values in the fields of an exception come back. The package is that of an application.
 @Tag("C-68")
@@ -289,6 +296,35 @@ class ExceptionValuesTest {
       assertFalse(StoredExceptions.write(each).contains("4711"));
       assertInstanceOf(RemoteCause.class, copy(each));
     }
+  }
+
+  static final class Invalid extends RuntimeException {
+    final CheckedCard card = new CheckedCard("4711");
+  }
+
+  @Test
+  void warningAboutAnIgnoredComponentAdvisesStored() {
+    var logger = (Logger) LoggerFactory.getLogger("dev.talma");
+    var log = new ListAppender<ILoggingEvent>();
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    logger.addAppender(log);
+    Level before = logger.getLevel();
+    logger.setLevel(Level.WARN);
+    try {
+      assertInstanceOf(RemoteCause.class, copy(new Invalid()));
+    } finally {
+      logger.setLevel(before);
+      logger.detachAppender(log);
+    }
+    String warning =
+        log.list.stream()
+            .map(ILoggingEvent::getFormattedMessage)
+            .filter(it -> it.contains(Invalid.class.getName()))
+            .findFirst()
+            .orElseThrow();
+    assertTrue(warning.contains("Write @Stored before the ignored field or component"), warning);
+    assertFalse(warning.contains("transient"), warning);
   }
 
   @Test

@@ -5,12 +5,17 @@ import static dev.talma.codec.format.Versions.plain;
 import static dev.talma.codec.format.Versions.sent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.format.types.JacksonSwitch;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -114,7 +119,7 @@ class LazyGettersTest {
     JacksonSwitch.turnOff();
   }
 
-  private static List<UnaryOperator<Object>> paths(Class<?> type) {
+  static List<UnaryOperator<Object>> paths(Class<?> type) {
     JsonTranslator json = plain(type);
     return List.of(
         it -> json.readState(json.writeState(json.snapshot(it, false).orElseThrow().copy())),
@@ -187,11 +192,27 @@ class LazyGettersTest {
     }
   }
 
+  static class Invoice {
+    public String prefix = "inv-";
+    private String id;
+
+    public String getId() {
+      if (id == null) {
+        id = prefix + UUID.randomUUID();
+      }
+      return id;
+    }
+  }
+
   @Test
   void randomIdIsTheSameInTheBeanAndInItsCopy() {
     for (UnaryOperator<Object> path : paths(Order.class)) {
       var order = new Order();
       assertEquals(((Order) path.apply(order)).getId(), order.getId());
+    }
+    for (UnaryOperator<Object> path : paths(Invoice.class)) {
+      var invoice = new Invoice();
+      assertEquals(((Invoice) path.apply(invoice)).getId(), invoice.getId());
     }
   }
 
@@ -226,9 +247,117 @@ class LazyGettersTest {
   void textKeepsEachResultThatCannotBecomeOutdated() {
     assertEquals("{\"first\":\"a\",\"upper\":\"a!\"}", text(new Name("a")));
     assertEquals("{\"count\":0,\"total\":0}", text(new Cached()));
-    var generated = new Generated();
-    assertEquals("{\"items\":[]}", text(generated));
-    assertNull(generated.items);
+    assertEquals("{\"items\":[]}", text(new Generated()));
+  }
+
+  static class Receipt extends ByHand {
+    private List<String> chargeList;
+
+    public List<String> getCharges() {
+      if (chargeList == null) {
+        chargeList = new ArrayList<>(count);
+      }
+      return chargeList;
+    }
+
+    public void setCharges(List<String> charges) {
+      chargeList = charges;
+    }
+  }
+
+  static class Payment extends ByHand {
+    private final String reference;
+
+    @JsonCreator
+    Payment(@JsonProperty("charge_id") String id) {
+      reference = id;
+    }
+
+    @JsonProperty("charge_id")
+    public String getCharge() {
+      return reference;
+    }
+  }
+
+  @Test
+  void fieldWithAnotherNameThanItsGetterComesBack() {
+    for (UnaryOperator<Object> path : paths(Receipt.class)) {
+      var receipt = new Receipt();
+      receipt.getCharges().add("ch_1");
+      assertEquals(List.of("ch_1"), ((Receipt) path.apply(receipt)).getCharges());
+    }
+    for (UnaryOperator<Object> path : paths(Payment.class)) {
+      assertEquals("ch_1", ((Payment) path.apply(new Payment("ch_1"))).getCharge());
+    }
+  }
+
+  static class Booking {
+    static final ThreadLocal<Clock> CLOCK = new ThreadLocal<>();
+
+    public int days = 14;
+    private Long bookedOn;
+    private Integer dueIn;
+
+    @JsonProperty("seenOn")
+    private Long seen;
+
+    public long getBookedOn() {
+      if (bookedOn == null) {
+        bookedOn = CLOCK.get().millis();
+      }
+      return bookedOn;
+    }
+
+    public long getSeenOn() {
+      if (seen == null) {
+        seen = CLOCK.get().millis();
+      }
+      return seen;
+    }
+
+    public int getDueIn() {
+      if (dueIn == null) {
+        dueIn = LocalDate.now(CLOCK.get()).plusDays(days).getYear();
+      }
+      return dueIn;
+    }
+  }
+
+  @Test
+  void dateOfTheWriteStaysInTheBeanAndInItsCopy() {
+    for (UnaryOperator<Object> path : paths(Booking.class)) {
+      Booking.CLOCK.set(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+      var booking = new Booking();
+      var copy = (Booking) path.apply(booking);
+      Booking.CLOCK.set(Clock.offset(Booking.CLOCK.get(), Duration.ofDays(400)));
+      for (Booking each : List.of(booking, copy)) {
+        assertEquals(0, each.getBookedOn());
+        assertEquals(0, each.getSeenOn());
+        assertEquals(1970, each.getDueIn());
+      }
+    }
+  }
+
+  static class Basket extends Generated {
+    private Integer size;
+
+    public int getSize() {
+      if (size == null) {
+        size = getItems().size();
+      }
+      return size;
+    }
+  }
+
+  @Test
+  void cacheOfALazyListStaysEmpty() {
+    for (UnaryOperator<Object> path : paths(Basket.class)) {
+      var basket = new Basket();
+      for (Basket each : List.of(basket, (Basket) path.apply(basket))) {
+        each.getItems().add("tea");
+        assertEquals(1, each.getSize());
+      }
+    }
   }
 
   private static String text(Object bean) {

@@ -159,4 +159,43 @@ class ZonesAndComparatorsTest {
     assertEquals("b", ((Restoring) sent(restoring, Restoring.class)).names.first());
     assertTrue(plain(Restoring.class).snapshot(restoring, false).isPresent());
   }
+
+  static class Slot {
+    @JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss", timezone = "Europe/Berlin")
+    public ZonedDateTime at;
+  }
+
+  static class RepairedSlot {
+    @JsonFormat(
+        pattern = "yyyy-MM-dd HH:mm:ss",
+        timezone = "Europe/Berlin",
+        without = JsonFormat.Feature.WRITE_DATES_WITH_ZONE_ID)
+    public ZonedDateTime at;
+  }
+
+  @Test
+  void adviceForAZonedTimeWithAPatternKeepsTheTime() {
+    var time = ZonedDateTime.parse("2026-03-04T00:30:07+01:00[Europe/Berlin]");
+    Versions.assertFails(
+        IllegalArgumentException.class,
+        "WRITE_DATES_WITH_ZONE_ID to the @JsonFormat of at",
+        () -> plain(Slot.class).writeState(with(new Slot(), it -> it.at = time)));
+    var slot = with(new RepairedSlot(), it -> it.at = time);
+    assertEquals(time, ((RepairedSlot) sent(slot, RepairedSlot.class)).at);
+  }
+
+  record Trimming(String title, TreeSet<String> names) {
+    Trimming {
+      title = title.strip();
+    }
+  }
+
+  @Test
+  void constructorThatOnlyTrimsAStringRestoresNoComparator() {
+    var value = new Trimming("all", sorted(Comparator.reverseOrder(), Set.of("a", "b")));
+    Versions.assertFails(
+        IllegalArgumentException.class,
+        "sort the entries again",
+        () -> plain(Trimming.class).writeState(value));
+  }
 }

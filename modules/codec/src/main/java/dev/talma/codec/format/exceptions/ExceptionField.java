@@ -110,7 +110,7 @@ final class ExceptionField {
     try {
       json = typed.write(value, maxLength);
     } catch (Misfit what) {
-      throw misfit("has " + what.getMessage());
+      throw misfit(what);
     } catch (RuntimeException unwritable) { // its text may quote the value
       throw misfit("has a value that cannot be stored");
     }
@@ -150,7 +150,7 @@ final class ExceptionField {
     try {
       value = typed.read(json);
     } catch (Misfit what) {
-      throw misfit("has " + what.getMessage());
+      throw misfit(what);
     }
     if (declared != null && !declared.usesJackson()) {
       // A List<Object> may have become a List<String>, whose elements no cast would check.
@@ -161,6 +161,10 @@ final class ExceptionField {
 
   private Misfit misfit(String problem) {
     return new Misfit("its field " + name() + " " + problem);
+  }
+
+  private Misfit misfit(Misfit ofValue) {
+    return new Misfit("its field " + name() + " has " + ofValue.getMessage(), ofValue.advice);
   }
 
   private static Misfit tooLong() {

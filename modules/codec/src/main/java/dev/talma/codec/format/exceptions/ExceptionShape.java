@@ -180,13 +180,13 @@ final class ExceptionShape {
     layout = null;
     if (warning.isFirst()) {
       LOG.warn(
-          "A {} loses its class on another node and as a stored answer, because {}. Make only those"
-              + " fields transient that neither the asker nor the text of the exception needs",
+          "A {} loses its class on another node and as a stored answer, because {}. {}",
           type.getName(),
           PlainText.of(
               why instanceof Misfit
                   ? String.valueOf(why.getMessage())
-                  : "its conversion has thrown a " + why.getClass().getName()));
+                  : "its conversion has thrown a " + why.getClass().getName()),
+          why instanceof Misfit misfit ? misfit.advice : Misfit.USUAL_ADVICE);
     }
   }
 }

@@ -172,7 +172,9 @@ final class TypedValueFormat {
     if (kind == null) {
       try {
         if (!new CodecCheck().check(type, "the value", /* isStored= */ true).isEmpty()) {
-          throw new Misfit("a " + type.getTypeName() + " with a field that Jackson ignores");
+          throw new Misfit(
+              "a " + type.getTypeName() + " with a field that Jackson ignores",
+              "Write @Stored before the ignored field or component, if its value may reach other nodes and the store");
         }
         kind = ActorJsonCodec.ofValue(type, "value");
       } catch (IllegalArgumentException unsupported) {

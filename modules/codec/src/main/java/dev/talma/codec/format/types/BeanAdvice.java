@@ -5,6 +5,8 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,9 +26,21 @@ final class BeanAdvice {
             type.getName(),
             String.valueOf(failure.getMessage()).lines().findFirst().orElse(""),
             UnsupportedTypeErrors.converterOfSupertype(type)
+                .or(() -> forZonedPattern(type, failure))
                 .orElse(
                     "Correct the value or its class. For a class of a library, call Converters.register"),
             LINK);
+  }
+
+  /// Talma lets Jackson write the name of each zone, and Jackson appends that name even to a pattern.
+  private static Optional<String> forZonedPattern(Class<?> type, RuntimeException failure) {
+    return OptionalLibraryReflection.fields(type).stream()
+        .filter(it -> it.getType() == ZonedDateTime.class && hasPattern(it))
+        .filter(it -> String.valueOf(failure.getMessage()).endsWith("." + it.getName()))
+        .findFirst()
+        .map(it ->
+            "Add without = JsonFormat.Feature.WRITE_DATES_WITH_ZONE_ID to the @JsonFormat of "
+                + it.getName());
   }
 
   /// {@return the advice for a class that Jackson cannot create}
@@ -58,6 +72,14 @@ final class BeanAdvice {
     if (LazyGetters.isCell(field) && !field.isAnnotationPresent(Stored.class)) {
       return "Write @JsonIgnore before the field " + name;
     }
+    if (BeanFields.isBackReference(field)) {
+      return "Store the bean in its parent's field with @JsonManagedReference, and set %s to that parent. Or keep only the parent's id"
+          .formatted(name);
+    }
+    if (isEmpty && element(field, "JsonUnwrapped", "enabled").anyMatch("true"::equals)) {
+      return "@JsonUnwrapped reads null as an empty object. Initialize the field %s with a new %s"
+          .formatted(name, field.getType().getSimpleName());
+    }
     if (isListedAsIgnored(field)
         || (!field.isAnnotationPresent(Stored.class)
             && (IgnoredFields.isIgnored(field)
@@ -81,6 +103,11 @@ final class BeanAdvice {
 
   /// {@return the advice for a field that Jackson does not write, or does not read}
   static String forIgnored(Field field) {
+    Optional<Field> children = fieldInParent(field);
+    if (children.isPresent()) { // @Stored would make a cycle
+      return "Write @JsonBackReference instead of @JsonIgnore before the field %s, and @JsonManagedReference before %s.%s"
+          .formatted(field.getName(), field.getType().getSimpleName(), children.get().getName());
+    }
     return isListedAsIgnored(field)
         ? "Take %s out of @JsonIgnoreProperties, and write @Stored %s before the field"
             .formatted(
@@ -88,6 +115,16 @@ final class BeanAdvice {
                 allowsGetters(field) ? "@JsonProperty(access = READ_ONLY)" : "@JsonIgnore")
         : "Write @Stored before the field %s, or make it transient if it is no data"
             .formatted(field.getName());
+  }
+
+  /// {@return the written field that leads back from the class of an ignored field, as from an order to its lines}
+  private static Optional<Field> fieldInParent(Field field) {
+    return OptionalLibraryReflection.fields(field.getType()).stream()
+        .filter(it -> IgnoredFields.isIgnored(field) && !IgnoredFields.isIgnored(it))
+        .filter(it ->
+            List.of(it.getGenericType().getTypeName().split("[<>, \\[]"))
+                .contains(field.getDeclaringClass().getName()))
+        .findFirst();
   }
 
   static boolean hasPattern(Field field) {

@@ -18,13 +18,15 @@ import java.util.stream.Collectors;
 ///   that is not compared
 /// @param lazy the fields that [a getter fills][LazyGetters], whether they are compared or not
 /// @param skipped the other fields that are not compared
+/// @param backReferences the compared fields that Jackson sets to the parent
 record BeanFields(
     List<Field> compared,
     List<Field> inner,
     Set<Field> ignored,
     boolean mayCompute,
     List<Field> lazy,
-    List<Field> skipped) {
+    List<Field> skipped,
+    List<Field> backReferences) {
 
   /// @param data the fields with data
   static BeanFields of(Class<?> type, List<Field> data, boolean hasOwnFormat) {
@@ -44,7 +46,12 @@ record BeanFields(
         OptionalLibraryReflection.instanceFields(type)
             .filter(it -> !compared.contains(it) && !lazy.contains(it))
             .filter(Field::trySetAccessible)
-            .toList());
+            .toList(),
+        compared.stream().filter(BeanFields::isBackReference).toList());
+  }
+
+  static boolean isBackReference(Field field) {
+    return BeanAdvice.element(field, "JsonBackReference", "value").findAny().isPresent();
   }
 
   private static boolean mayBeWritten(Field field, boolean hasOwnFormat) {

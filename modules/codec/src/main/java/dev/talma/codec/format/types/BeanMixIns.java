@@ -9,6 +9,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -114,6 +115,28 @@ final class BeanMixIns extends ClassLoader {
     return defineClass(null, bytes, 0, bytes.length);
   }
 
+  /// Whether the lean text can do without a getter: its field takes its place under the same property, or
+  /// nothing reads that property.
+  static boolean canHide(Method getter) {
+    return !isRead(getter)
+        || Stream.of(getter.getDeclaringClass().getDeclaredFields())
+            .anyMatch(it -> isWrittenByOneOf(Set.of(getter), it));
+  }
+
+  /// Whether a setter takes the property of a getter, or a field or parameter with `@JsonProperty`.
+  private static boolean isRead(Method getter) {
+    String name = getter.getName().replaceFirst("^(get|is)", "");
+    Class<?> bean = getter.getDeclaringClass();
+    return Stream.of(bean.getMethods()).anyMatch(it -> it.getName().equalsIgnoreCase("set" + name))
+        || Stream.<AnnotatedElement>concat(
+                OptionalLibraryReflection.instanceFields(bean),
+                Stream.of(bean.getDeclaredConstructors())
+                    .flatMap(it -> Stream.of(it.getParameters())))
+            .flatMap(it -> OptionalLibraryReflection.annotation(it, PROPERTY).stream())
+            .anyMatch(it ->
+                name.equalsIgnoreCase((String) OptionalLibraryReflection.element(it, "value")));
+  }
+
   private static boolean isWrittenByOneOf(Set<Method> getters, Field field) {
     return getters.stream().anyMatch(it -> OptionalLibraryReflection.isGetter(it, field))
         && !Modifier.isTransient(field.getModifiers())
@@ -160,7 +183,7 @@ final class BeanMixIns extends ClassLoader {
         && OptionalLibraryReflection.annotation(getter, IGNORE)
             .filter(it -> OptionalLibraryReflection.element(it, "value").equals(true))
             .isEmpty()
-        && Stream.of(bean.getMethods()).noneMatch(it -> it.getName().equalsIgnoreCase("set" + name))
+        && !isRead(getter)
         && OptionalLibraryReflection.lineage(bean)
             .flatMap(it -> Stream.of(it.getDeclaredFields()))
             .map(it -> it.getName().replace("_", "").toLowerCase(Locale.ROOT))

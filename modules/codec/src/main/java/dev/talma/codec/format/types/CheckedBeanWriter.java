@@ -90,7 +90,7 @@ record CheckedBeanWriter(
       copy = read.apply(text);
       found = check(null).compareAll(value, copy);
     } catch (RuntimeException e) {
-      found = check(_ -> {});
+      found = check(_ -> {}).withHiddenFields();
       if (tolerated == null || copy == null || !found.passes(value, copy) || !found.hasLazyGetter) {
         return afterFailure(value, copy, text, e, tolerated);
       }
@@ -105,7 +105,7 @@ record CheckedBeanWriter(
   }
 
   /// Leaves each empty field of a lazy getter empty, in the value and in what is read. A getter that
-  /// creates data, such as a random id, is the exception: the value and each reader need the same id.
+  /// adds random data, as to an id, is the exception: the value and each reader need the same id.
   ///
   /// @param found has compared the value with the copy
   private Written withLazy(

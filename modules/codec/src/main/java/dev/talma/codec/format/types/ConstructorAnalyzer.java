@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import dev.talma.plumbing.Values;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -108,25 +109,31 @@ final class ConstructorAnalyzer {
     }
   }
 
-  /// Whether a constructor of a record may put another object into a component than it has received, as
-  /// with `prices = sorted(prices)`.
+  /// Whether the constructor of a record may put another collection into a component than it has received,
+  /// as with `prices = sorted(prices)`. A simple value does not count, as in `name = name.strip()`.
   static boolean mayReplaceComponents(Class<?> type) {
     return type.isRecord()
         && classFileOf(type)
-            .map(model ->
-                model.methods().stream()
-                    .filter(it -> it.methodName().equalsString(ConstantDescs.INIT_NAME))
-                    .flatMap(it -> it.code().stream())
-                    .anyMatch(ConstructorAnalyzer::assignsNewValue))
+            .map(it -> new ConstructorAnalyzer(it, type.getRecordComponents()).assignsNewValue())
             .orElse(true);
   }
 
-  private static boolean assignsNewValue(CodeModel code) {
+  private boolean assignsNewValue() {
+    List<Integer> slots = slots(canonical);
+    List<String> names = Arrays.stream(components).map(RecordComponent::getName).toList();
     Instruction previous = null;
-    for (CodeElement each : code) {
+    for (CodeElement each : code(canonical)) {
       if (each instanceof Instruction next) {
-        if (next instanceof StoreInstruction
-            || (next.opcode() == Opcode.PUTFIELD && !(previous instanceof LoadInstruction))) {
+        boolean isParameter =
+            previous instanceof LoadInstruction load && slots.contains(load.slot());
+        int place =
+            switch (next) {
+              case StoreInstruction it -> slots.indexOf(it.slot());
+              case FieldInstruction it when it.opcode() == Opcode.PUTFIELD && !isParameter ->
+                  names.indexOf(it.name().stringValue());
+              default -> OTHER;
+            };
+        if (place >= 0 && !Values.isSimple(components[place].getType())) {
           return true;
         }
         previous = next;

@@ -2,6 +2,7 @@ package dev.talma.codec.format.types;
 
 import dev.talma.plumbing.Values;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -10,6 +11,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,15 +19,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds the getters that fill a field, so that [CheckedBeanWriter] calls them only on a copy.
+/// Finds the getters that cache a result in a field, so that [CheckedBeanWriter] calls them only on a copy.
 ///
 /// Suppose that `getTotal()` keeps its first result. If the write after a cart's first item called that
-/// getter, the total would stay that of one item. A getter that is named here by mistake costs only time,
-/// because the copy shows what the getter does.
+/// getter, the total would stay that of one item. A cache has a holder such as Lombok's cell, or computes
+/// its result from other fields, and not from the clock. Each other getter runs on the bean, because it
+/// creates data: a reader must see the booking date of today, and not that of the read.
 final class LazyGetters {
   private static final ClassMemo<Class<?>, Map<Method, List<Field>>> FOUND = new ClassMemo<>();
+  private static final Pattern CLOCK =
+      Pattern.compile(
+          "java/(time/\\w+\\.now|lang/System\\.currentTimeMillis|util/Calendar\\.getInstance|util/Date\\.<init>\\(\\))");
 
   private LazyGetters() {}
 
@@ -65,16 +72,20 @@ final class LazyGetters {
     Map<Method, List<Field>> all = new HashMap<>();
     for (Method each : type.getDeclaredMethods()) {
       if (isGetter(each)) {
-        Set<String> assigned = new HashSet<>();
+        List<CodeElement> run = new ArrayList<>();
         methods(code, each.getName())
             .filter(it -> it.methodTypeSymbol().parameterCount() == 0)
-            .forEach(it -> collectAssigned(code, it, assigned, new HashSet<>()));
+            .forEach(it -> collect(code, it, run, new HashSet<>()));
         List<Field> filled =
             fields.stream()
-                .filter(it -> assigned.contains(it.getName()) || isHolderOf(each, it))
+                .filter(it -> uses(run, Opcode.PUTFIELD, it) || isHolderOf(each, it))
                 .filter(Field::trySetAccessible)
                 .toList();
-        if (!filled.isEmpty()) {
+        boolean isCache =
+            filled.stream().anyMatch(it -> isHolderOf(each, it))
+                || (fields.stream().anyMatch(it -> isInput(it, each, run))
+                    && run.stream().noneMatch(LazyGetters::readsClock));
+        if (!filled.isEmpty() && isCache && BeanMixIns.canHide(each)) {
           all.put(each, filled);
         }
       }
@@ -88,6 +99,31 @@ final class LazyGetters {
                     || (!Modifier.isFinal(it.getModifiers())
                         && all.values().stream().noneMatch(filled -> filled.contains(it))));
     return canChange || !Modifier.isFinal(type.getModifiers()) ? Map.copyOf(all) : Map.of();
+  }
+
+  /// Whether a getter computes its result from a field. Another getter may fill that field on the way.
+  private static boolean isInput(Field field, Method getter, List<CodeElement> run) {
+    return uses(run, Opcode.GETFIELD, field)
+        && !Modifier.isTransient(field.getModifiers())
+        && !OptionalLibraryReflection.isGetter(getter, field)
+        && (!uses(run, Opcode.PUTFIELD, field)
+            || OptionalLibraryReflection.getter(field).isPresent());
+  }
+
+  private static boolean uses(List<CodeElement> run, Opcode access, Field field) {
+    return run.stream()
+        .anyMatch(each ->
+            each instanceof FieldInstruction it
+                && it.opcode() == access
+                && it.name().equalsString(field.getName()));
+  }
+
+  /// Two copies get the same date, so no comparison shows that a result depends on the clock.
+  private static boolean readsClock(CodeElement element) {
+    return element instanceof InvokeInstruction call
+        && CLOCK
+            .matcher(call.owner().asInternalName() + "." + call.name() + call.type())
+            .lookingAt();
   }
 
   private static boolean isGetter(Method method) {
@@ -118,20 +154,19 @@ final class LazyGetters {
   }
 
   /// Follows the calls of the class's own methods, as in `if (total == null) recalculate()`.
-  private static void collectAssigned(
-      List<ClassModel> code, MethodModel method, Set<String> assigned, Set<MethodModel> seen) {
+  private static void collect(
+      List<ClassModel> code, MethodModel method, List<CodeElement> run, Set<MethodModel> seen) {
     if (!seen.add(method)) {
       return;
     }
     for (var each : method.code().map(it -> it.elementList()).orElse(List.of())) {
-      if (each instanceof FieldInstruction put && put.opcode() == Opcode.PUTFIELD) {
-        assigned.add(put.name().stringValue());
-      } else if (each instanceof InvokeInstruction call
+      run.add(each);
+      if (each instanceof InvokeInstruction call
           && !call.name().equalsString("<init>")
           && code.stream().anyMatch(it -> it.thisClass().equals(call.owner()))) {
         methods(code, call.name().stringValue())
             .filter(it -> it.methodTypeSymbol().equals(call.typeSymbol()))
-            .forEach(it -> collectAssigned(code, it, assigned, seen));
+            .forEach(it -> collect(code, it, run, seen));
       }
     }
   }
