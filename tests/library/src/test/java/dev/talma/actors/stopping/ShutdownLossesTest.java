@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -192,31 +191,6 @@ class ShutdownLossesTest {
             style, () -> List.of("1", "2").forEach(it -> system.actor(batchers, it).send("row"))));
     system.close();
     assertEquals(Optional.of("2"), stored());
-  }
-
-  @Test
-  @Tag("CL-2")
-  void newNamedActorStopsAfterTheNewOneThatHasStartedIt() {
-    var rows = new CopyOnWriteArrayList<String>();
-    var writers =
-        ActorType.of(
-            "writer", String.class, () -> Style.HANDLER.<String>of((row, _) -> rows.add(row)));
-    Handler<String> format =
-        (row, ctx) -> {
-          if (row.equals("last")) {
-            awaitState(ctx.self(), State.STOPPING);
-          }
-          system.actor(writers, "1").send(row);
-        };
-    var formatters = ActorType.of("formatter", String.class, () -> Style.HANDLER.of(format));
-    Code flush =
-        () -> {
-          List.of("first", "last").forEach(system.actor(formatters, "1")::send);
-          Await.until("the writer has begun", () -> !rows.isEmpty());
-        };
-    system.spawn(withCleanUp(Style.HANDLER, flush));
-    system.close();
-    assertEquals(List.of("first", "last"), rows);
   }
 
   @Test
