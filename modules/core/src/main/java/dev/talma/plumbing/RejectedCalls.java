@@ -93,19 +93,20 @@ public final class RejectedCalls {
       return Optional.empty();
     }
     List<StackTraceElement> frames = List.of(thrown.getStackTrace());
-    if (thrown.getCause() != null && frames.stream().anyMatch(RejectedCalls::isOfCopy)) {
-      return failureOnAnyThread(thrown.getCause());
-    }
     List<StackTraceElement> ofActor = frames.stream().takeWhile(it -> !isOfCall(it)).toList();
     boolean isMadeForOneRequest =
         ofActor.isEmpty() // a stored answer
             || (ofActor.stream().anyMatch(RejectedCalls::isOfMessage)
                 && ofActor.stream().noneMatch(it -> it.getMethodName().endsWith("clinit>")));
-    return ofActor.size() < frames.size() && isMadeForOneRequest
-        ? Optional.of(
-            new RequestFailedException(
-                "Another actor has rejected a call. If this actor has thrown its own exception a second time, throw a new one, or keep it in a static field",
-                thrown))
+    boolean isCopy = frames.stream().anyMatch(RejectedCalls::isOfCopy);
+    if (ofActor.size() < frames.size() && isMadeForOneRequest) {
+      return Optional.of(
+          new RequestFailedException(
+              "Another actor has rejected a call. If this actor has thrown its own exception a second time, throw a new one, or keep it in a static field",
+              thrown));
+    }
+    return isCopy && thrown.getCause() != null
+        ? failureOnAnyThread(thrown.getCause())
         : Optional.empty();
   }
 

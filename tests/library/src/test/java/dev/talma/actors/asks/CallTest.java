@@ -158,14 +158,30 @@ class CallTest {
         };
     ActorRef<Pay> wallet = spawn((_, _) -> decline.run());
     ActorRef<Pay> teller =
-        spawn((pay, _) -> {
-          var task = ForkJoinTask.adapt(pay.calls ? () -> wallet.call(pay) : decline);
-          Thread.ofVirtual().start(task::quietlyInvoke).join();
-          var _ = task.join();
-        });
+        spawn((pay, _) -> forkAndJoin(pay.calls ? () -> wallet.call(pay) : decline));
     var own = assertThrows(Declined.class, () -> teller.call(new Pay(false)));
     assertInstanceOf(Declined.class, own.getCause());
     assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+  }
+
+  @Test
+  @Tag("A-8")
+  void copyFromTheParallelStreamOfTheCalledActorCrashesTheActorThatLetsItPass() {
+    Runnable decline =
+        () -> {
+          throw new Declined();
+        };
+    ActorRef<Pay> wallet = spawn((_, _) -> forkAndJoin(decline));
+    ActorRef<Pay> teller =
+        spawn((pay, _) ->
+            Stream.of(pay).gather(Gatherers.mapConcurrent(2, wallet::call)).forEach(_ -> {}));
+    assertThrows(TargetStoppedException.class, () -> teller.call(new Pay(true)));
+  }
+
+  private static void forkAndJoin(Runnable work) throws InterruptedException {
+    var task = ForkJoinTask.adapt(work);
+    Thread.ofVirtual().start(task::quietlyInvoke).join();
+    var _ = task.join();
   }
 
   @Test

@@ -195,6 +195,22 @@ class ShutdownLossesTest {
 
   @Test
   @Tag("CL-2")
+  void eachLateCleanUpCanStartTheMeterAgain() {
+    Code count = () -> system.actor(METER, "hall").ask(new Add());
+    var second = ActorType.of("second", String.class, () -> withCleanUp(Style.HANDLER, count));
+    Code passOn =
+        () -> {
+          system.actor(second, "1").send("row");
+          count.run();
+        };
+    var first = ActorType.of("first", String.class, () -> withCleanUp(Style.HANDLER, passOn));
+    system.spawn(withCleanUp(Style.HANDLER, () -> system.actor(first, "1").send("row")));
+    system.close();
+    assertEquals(Optional.of("2"), stored());
+  }
+
+  @Test
+  @Tag("CL-2")
   void cleanUpsThatStartEachOtherComeToAnEnd() {
     var partners = new CompletableFuture<ActorType<String>>();
     var goodbyes = new AtomicInteger();
