@@ -304,6 +304,8 @@ class ExceptionValuesTest {
 
   @Test
   void warningAboutAnIgnoredComponentAdvisesStored() {
+    Module own = ExceptionValuesTest.class.getModule(); // its descriptor names only SLF4J
+    ModuleLayer.boot().modules().forEach(own::addReads);
     var logger = (Logger) LoggerFactory.getLogger("dev.talma");
     var log = new ListAppender<ILoggingEvent>();
     log.list = new CopyOnWriteArrayList<>();
