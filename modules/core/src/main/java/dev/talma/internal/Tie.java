@@ -52,7 +52,9 @@ class Tie {
     // A poll keeps its class: a timer continues a timer, and an ask an ask.
     Object polled = cause != null && cause.getClass() == getClass() ? cause.poll : null;
     origin = originOf(cell, kind, polled != null && polled.equals(job) ? cause : null);
-    if (origin == Origin.START || origin == Origin.FIRST_EVENTS) {
+    if (origin == Origin.START
+        || origin == Origin.FIRST_EVENTS
+        || (origin == Origin.BETWEEN_MESSAGES && ActorSavedState.hasFirstEvents(cell))) {
       poll = job;
     } else if (kind == TieKind.ASK) {
       poll = polled; // a round may have further asks, such as one that stores the polled data
@@ -68,7 +70,9 @@ class Tie {
     } else if (kind == TieKind.ASK) {
       return formerRound == null ? Origin.MESSAGE : Origin.START;
     } else if (kind == TieKind.ASYNC_WORK) {
-      return formerRound == null ? originOfWork(cell) : formerRound.origin;
+      return formerRound == null
+          ? originOfWork(cell)
+          : formerRound.origin == Origin.START ? Origin.START : Origin.FIRST_EVENTS;
     } else if (cell.isInitializing() || isRepeatedAfterMove(cell)) {
       return Origin.START;
     } else if (formerRound != null) {
