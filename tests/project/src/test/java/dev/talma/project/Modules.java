@@ -55,6 +55,7 @@ final class Modules {
               Set.of(
                   "examples",
                   "core",
+                  "codec",
                   "otp",
                   "cluster",
                   "store",
